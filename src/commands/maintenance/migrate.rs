@@ -20,7 +20,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool migrate --data-dir /var/lib/etcd --target-version 3.6
 
-It is needed if a cluster was stopped after `etcdtool downgrade enable`, before its members had
+You need this if a cluster was stopped after `etcdtool downgrade enable`, before its members had
 prepared their data themselves. An upgrade does not need this: etcd migrates at startup.
 `etcdtool help moving` shows how to move to another cluster.";
 
@@ -31,7 +31,7 @@ pub struct MigrateArgs {
     /// Data directory of the stopped member
     #[arg(long, value_name = "DIR")]
     data_dir: PathBuf,
-    /// Directory of the write-ahead log, if etcd has --wal-dir
+    /// Directory of the write-ahead log, if etcd runs with --wal-dir
     #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
     /// Target etcd version, from 3.5 to 3.7
@@ -94,8 +94,8 @@ pub fn explain(error: MigrateError, data_dir: &Path, target: StorageVersion) -> 
                 .hint("the data is from etcd 3.4: start etcd 3.5 on it first")
         }
         MigrateError::Unsupported(from, to) => {
-            Error::usage(format!("data of etcd {from} can't be migrated to {to}"))
-                .hint("only 3.5, 3.6 and 3.7 are known")
+            Error::usage(format!("data from etcd {from} can't be migrated to {to}"))
+                .hint("only 3.5, 3.6 and 3.7 are supported")
         }
         MigrateError::NewerEntries(needed) => Error::failed(format!(
             "the write-ahead log has entries for etcd {needed}, which etcd {target} can't read"
@@ -105,7 +105,7 @@ pub fn explain(error: MigrateError, data_dir: &Path, target: StorageVersion) -> 
         MigrateError::Log(FileError { path, error }) => match error {
             etcd_files::Error::Io(error) if error.kind() == ErrorKind::NotFound => {
                 Error::usage(format!("{} has no write-ahead log", path.display()))
-                    .hint("if etcd runs with --wal-dir, use that flag here, too")
+                    .hint("if etcd runs with --wal-dir, pass the same flag here")
             }
             error => change_failed(&path, error),
         },

@@ -26,7 +26,7 @@ Examples:
   etcdtool alarm disarm --type nospace
   etcdtool alarm disarm --member m1       # name, or ID in hex
 
-Free space first with 'compaction' and 'defrag': otherwise a NOSPACE alarm is soon raised again.
+Free space first with 'compaction' and 'defrag': otherwise NOSPACE will soon be raised again.
 Exit code 0 even if no alarm is raised. Exit code 5 if two running voters have different data:
 CORRUPT then stays raised, and the other alarms are disarmed.";
 

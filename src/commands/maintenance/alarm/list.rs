@@ -17,8 +17,8 @@ Examples:
   etcdtool alarm list -o json | jq -r '.alarms[] | .name + \": \" + .alarm'
 
 NOSPACE: a member has used up its quota, and the cluster accepts no more writes. CORRUPT: the
-members have different data; the damaged one is the named member, or the leader at that time. While
-an alarm is raised, 'endpoint health' fails.";
+members have different data; the damaged one is either the member shown or the member that was the
+leader at the time. While an alarm is raised, 'endpoint health' fails.";
 
 /// List the raised alarms
 #[derive(Args, Clone, Debug)]

@@ -21,7 +21,7 @@ Examples:
 
 Each request grants a lease, renews it and revokes it; the steps are also measured separately.
 Grants and revocations need a majority, renewals only the leader. Exit code 6 if a request failed,
-130 on Ctrl-C. All leases are revoked at the end, also on Ctrl-C.";
+130 on Ctrl-C. All leases are revoked at the end, even after Ctrl-C.";
 
 /// Measure granting, renewing and revoking leases
 ///

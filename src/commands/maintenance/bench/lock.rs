@@ -18,9 +18,9 @@ Examples:
   etcdtool bench lock --rate 50 -o json | jq '.parts[] | {name, latency}'
 
 Each request takes a lock and releases it; both are also measured separately. Taking a lock
-includes the wait for earlier clients. It works like etcdtool lock, but each
-client uses one lease for all its locks. Exit code 6 if a request failed, 130 on Ctrl-C. No key or
-lease is left, also on Ctrl-C.";
+includes the wait for earlier clients. It works like etcdtool lock, but each client uses one lease
+for all its locks. Exit code 6 if a request failed, 130 on Ctrl-C. The test keys and leases are
+removed at the end, even after Ctrl-C.";
 
 /// Number of digits in the name of a lock.
 const DIGITS: usize = 6;
@@ -39,7 +39,7 @@ pub struct LockArgs {
     /// Lease TTL in seconds [default: 10, more if there are over 500 clients]
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(i64).range(1..=9_000_000_000))]
     ttl: Option<i64>,
-    /// Prefix of the names of the locks
+    /// Prefix for the lock names
     #[arg(long, default_value = "/etcdtool-bench/")]
     prefix: String,
 }

@@ -17,7 +17,7 @@ Examples:
   etcdtool bench put --rate 500 --duration 1m -o json | jq .latency.p99_seconds
 
 With --rate, latencies include the time that a request waits for a free client. Exit code 6 if a
-request failed, 130 on Ctrl-C. The keys are deleted at the end, also on Ctrl-C.";
+request failed, 130 on Ctrl-C. The keys are deleted at the end, even after Ctrl-C.";
 
 /// Measure writes of single keys
 ///
@@ -37,8 +37,9 @@ Examples:
   etcdtool bench get --serializable --distribution zipf --keys 100000
   etcdtool bench get --rate 1000 --total 20000
 
-The keys are written first, and deleted at the end, also on Ctrl-C. With --rate, latencies include
-the time that a request waits for a free client. Exit code 6 if a request failed, 130 on Ctrl-C.";
+The keys are written first, and deleted at the end, even after Ctrl-C. With --rate, latencies
+include the time that a request waits for a free client. Exit code 6 if a request failed, 130 on
+Ctrl-C.";
 
 /// Measure reads of single keys
 ///
@@ -50,7 +51,7 @@ pub struct GetArgs {
     load: LoadOptions,
     #[command(flatten)]
     key_space: KeyOptions,
-    /// Use serializable reads, which a member serves alone
+    /// Use serializable reads, which each member serves locally
     #[arg(long)]
     serializable: bool,
 }
@@ -60,9 +61,9 @@ Examples:
   etcdtool bench range --length 100
   etcdtool bench range --length 1000 --serializable --distribution uniform
 
-Each request reads a range that starts at one of the keys. They are written first, and deleted at
-the end, also on Ctrl-C. With --rate, latencies include the time that a request waits for a free
-client. Exit code 6 if a request failed, 130 on Ctrl-C.";
+Each request reads a range that starts at one of the keys. The keys are written first, and deleted
+at the end, even after Ctrl-C. With --rate, latencies include the time that a request waits for a
+free client. Exit code 6 if a request failed, 130 on Ctrl-C.";
 
 /// Measure reads of several keys at once
 ///
@@ -77,7 +78,7 @@ pub struct RangeArgs {
     /// Number of keys per request
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u64).range(1..))]
     length: u64,
-    /// Use serializable reads, which a member serves alone
+    /// Use serializable reads, which each member serves locally
     #[arg(long)]
     serializable: bool,
 }
@@ -89,7 +90,7 @@ Examples:
 
 Servers accept 128 operations per transaction by default. With --rate, latencies include the time
 that a request waits for a free client. Exit code 6 if a request failed, 130 on Ctrl-C. The keys
-are deleted at the end, also on Ctrl-C.";
+are deleted at the end, even after Ctrl-C.";
 
 /// Measure transactions that write several keys
 ///
@@ -193,7 +194,7 @@ async fn measure(
 async fn write_all(session: &mut Session<'_>, keys: &Keys) -> LoadResult<()> {
     let count = counted(keys.count, "key", "keys");
     let reporter = session.cx.reporter();
-    reporter.status(&format!("writing {count} to be read"));
+    reporter.status(&format!("writing {count} for the benchmark to read"));
     let plan = LoadPlan { rate: None, until: Until::Requests(keys.count), ..session.plan };
     let next = std::cell::Cell::new(0);
     let written = session.load.measure(plan, async |mut client| {

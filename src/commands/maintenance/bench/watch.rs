@@ -2,8 +2,8 @@
 
 use clap::Args;
 use etcd_client::{GetOptions, KvClient};
-use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::{RetryPolicy, WatchRequest, Watcher};
 use etcdtool_client::{Error, Result};
@@ -26,12 +26,12 @@ Examples:
 The latency of an event is the time from sending its put to its arrival at each watcher. Without
 --rate, puts are sent as fast as possible, which shows how many events per second can be
 delivered. Exit code 6 if a put failed or an event is missing, 130 on Ctrl-C. The keys are deleted
-at the end, also on Ctrl-C.";
+at the end, even after Ctrl-C.";
 
 /// Number of concurrent puts before the load.
 const MAX_CONCURRENT: usize = 32;
 
-/// Measure how long events take from a put to the watchers
+/// Measure how long it takes for a put to reach the watchers
 ///
 /// Don't run it on a production cluster: it slows down other clients.
 #[derive(Args, Clone, Debug)]
@@ -70,7 +70,7 @@ async fn measure(session: &mut Session<'_>, keys: &Keys, args: &WatchArgs) -> Lo
     let kv = session.cx.endless_connection().kv().await?;
     let mut watchers = puts.watchers(session, kv.clone()).await?;
     let reporter = session.cx.reporter();
-    reporter.status(&format!("waiting for {} watches", args.watchers));
+    reporter.status(&format!("waiting for {}", counted(args.watchers, "watch", "watches")));
 
     let load = async {
         session.load.prepare(puts.reach_each_watcher(&kv)).await?;
@@ -167,7 +167,8 @@ impl Puts<'_> {
         match self.events.missing() {
             0 => self.events.take(std::time::Duration::ZERO).map(drop),
             missing => {
-                Err(Error::new(Kind::Unreachable, format!("{missing} watches did not start")))
+                let missing = counted(missing, "watch", "watches");
+                Err(Error::new(Kind::Unreachable, format!("{missing} did not start")))
             }
         }
     }

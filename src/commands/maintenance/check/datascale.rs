@@ -24,9 +24,9 @@ Examples:
   etcdtool check datascale --load m
   etcdtool check datascale --endpoints a:2379,b:2379   # measures a
 
-The loads, in keys of 1 KiB with their value: s 10000, m 100000, l 1000000, xl 3000000. The
-member's memory is read from its /metrics before and after. The keys are removed again, also on
-Ctrl-C.";
+Loads: s = 10000 keys, m = 100000, l = 1000000, xl = 3000000. Each key is 1 KiB including its value.
+The member's memory usage is read from its /metrics before and after. The keys are deleted at the
+end, even after Ctrl-C.";
 
 pub(crate) const KEY_SIZE: usize = 512;
 pub(crate) const VALUE_SIZE: usize = 512;

@@ -160,7 +160,8 @@ impl LoadOptions {
         other_runs.narrow_to(&targets.members);
         mention_learners(&targets, cx);
         for (name, _) in &targets.failed {
-            cx.reporter().warn(&format!("{name} does not respond, and is not defragmented"));
+            cx.reporter()
+                .warn(&format!("{name} is not responding, so it will not be defragmented"));
         }
         let report = |target: DefragTarget, done: Result<_>, _| {
             if done.is_ok() {

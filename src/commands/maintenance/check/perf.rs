@@ -30,7 +30,7 @@ Loads: s = 150 writes per second by 50 clients, m = 1000 by 200, l = 8000 by 500
 1000. The check passes if at least 90 % of these writes were done, none failed or took longer than
 0.5 s, and the standard deviation is at most 0.1 s. Exit code 6 if it fails.
 
-The keys that are written are removed again, also on Ctrl-C.";
+The test keys are deleted at the end, even after Ctrl-C.";
 
 const KEY_SIZE: usize = 256;
 const VALUE_SIZE: usize = 1024;

@@ -34,7 +34,7 @@ impl Conditions {
                 && bytes > 0.0
             {
                 cx.reporter().warn(&format!(
-                    "{flag} {bytes} means {bytes} bytes, which {effect}: add a unit, as in 20% or 500MB"
+                    "{flag} {bytes} means {bytes} bytes, which {effect}: add a unit, such as 20% or 500MB"
                 ));
             }
         }

@@ -20,9 +20,9 @@ pub(in crate::commands) struct HandoverOptions {
     /// Always move the leadership away first; with =false, never
     ///
     /// A handover can drop the writes in flight, and restarts the TTL of every lease. So by default
-    /// it moves only if the leader would be away for over a second, and a lease's TTL is at most
-    /// ten times that pause. It then stays during the alarm CORRUPT, and a failed handover is only
-    /// a warning.
+    /// the leadership moves only if the leader would be blocked for over a second, and some lease
+    /// has a TTL of at most ten times that pause. Also by default, it does not move during a
+    /// CORRUPT alarm, and a failed handover is only a warning.
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
         default_missing_value = "true", value_parser = boolean::switch)]
     move_leader: Option<bool>,
@@ -50,7 +50,7 @@ impl HandoverOptions {
                 {
                     let reason = error.reason();
                     cx.reporter().warn(&format!(
-                        "could not move the leadership, so leases can expire: {reason}"
+                        "could not move the leadership, so leases may expire: {reason}"
                     ));
                 }
                 Ok(())
@@ -124,7 +124,7 @@ async fn if_long(
     let Some(handover) = Handover::to_fastest(&survey, cx).await else {
         let name = member.label();
         cx.reporter().status(&format!(
-            "{name} stays the leader, because no follower responded within a second, or none is reachable: leases can expire; --move-leader hands over anyway"
+            "{name} stays the leader, because no follower responded within a second, or none is reachable: leases may expire; use --move-leader to hand over anyway"
         ));
         return Ok(());
     };

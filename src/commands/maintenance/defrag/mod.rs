@@ -36,12 +36,12 @@ Examples:
   etcdtool defrag --endpoints 10.0.0.1:2379 --timeout 1m
   etcdtool defrag --data-dir /var/lib/etcd   # of a stopped member
 
-A member keeps voting while it defragments, but serves no clients. So members are defragmented
-one at a time, the leader last, and each has to be healthy before and after. There is no time
-limit, because the server continues even without the client: after a lost connection, the command
-waits until the member serves reads again. After a failure no other member is started.
+A member keeps voting while it defragments, but does not serve clients. So members are
+defragmented one at a time, the leader last, and each has to be healthy before and after. There is
+no time limit, because the server continues even without the client: after a lost connection, the
+command waits until the member serves reads again. After a failure, remaining members are skipped.
 
-The leader renews all leases, so it first hands the leadership over if one could expire meanwhile.
+The leader renews all leases, so it first hands over the leadership if a lease could expire.
 Prefer --cluster to one run per member, which can move the leadership each time. A new leader
 restarts the TTL of every lease, and a handover can drop the writes that are in flight. A member's
 own clients wait while it defragments, whatever its role, and so do their renewals.";
@@ -117,7 +117,8 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     let is_denied = targets.failed.iter().all(|(_, error)| error.kind() == Kind::Refused);
-    let problem = if is_denied { "a member has denied access" } else { "not all members respond" };
+    let problem =
+        if is_denied { "a member denied access" } else { "not all members are responding" };
     let consequence = if args.dry_run { "" } else { ": none was defragmented" };
     let failure = no_answer(&targets, &format!("{problem}{consequence}"));
     let has_response = !targets.members.is_empty();

@@ -122,7 +122,7 @@ fn check_failures(failures: &[(String, Error)], left: &[String]) -> Result<()> {
     };
 
     let names: Vec<_> = failures.iter().map(|(name, _)| name.as_str()).collect();
-    let mut message = format!("defragmenting failed at {}", names.join(", "));
+    let mut message = format!("defragmenting failed on {}", names.join(", "));
     if matches!(decisive.kind(), Kind::OutcomeUnknown | Kind::Unhealthy) {
         message = format!("{message}: {}", decisive.message());
     }
@@ -130,7 +130,7 @@ fn check_failures(failures: &[(String, Error)], left: &[String]) -> Result<()> {
     Err(if left.is_empty() {
         error
     } else {
-        error.hint(format!("not started: {}", left.join(", ")))
+        error.hint(format!("not attempted: {}", left.join(", ")))
     })
 }
 
@@ -147,7 +147,7 @@ pub(in crate::commands) async fn require_permission(cx: &Context) -> Result<()> 
     let Some(denial) = comparison::find_root_denial(&cx.connection_after_prompt()).await else {
         return Ok(());
     };
-    let message = "only a user with the role root may defragment: nothing was changed";
+    let message = "only a user with the root role can defragment: nothing was changed";
     Err(with_cause_and_hint(Error::new(Kind::Refused, message), &denial))
 }
 
@@ -178,7 +178,9 @@ async fn defragment_one(
     let done = signals.until_signal(target.defragment(other_runs, cx.connector())).await;
     drop(live);
     if done.as_ref().is_err_and(Error::is_signal) {
-        reporter.status(&format!("{name} continues in the background: it cannot be stopped"));
+        reporter.status(&format!(
+            "{name} keeps defragmenting in the background: this cannot be stopped"
+        ));
         if number < count {
             let others = counted(count - number, "member was", "members were");
             reporter.problem(&format!(

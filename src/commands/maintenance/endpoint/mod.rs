@@ -99,7 +99,7 @@ pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Er
     // The usual hint advises `endpoint status`, but the rows already show which members are up.
     if first.is_about(Subject::CutOffLogin) {
         return verdict.hint(message!(
-            "a login with a password needs a quorum: check that --endpoints has all members; start the members that are down, or see `{}` if they are lost for good",
+            "logging in with a password needs a quorum: check that --endpoints lists all members; start the members that are down, or see `{}` if they are lost for good",
             Suggestion::local("help lost-majority")
         ));
     }

@@ -11,7 +11,7 @@ use etcdtool_client::base::{Suggestion, message};
 pub(crate) fn change_failed(file: &Path, error: etcd_files::Error) -> Error {
     let name = file.display();
     if let Some(reason) = error.failed_sync() {
-        return Error::failed(format!("{name} was changed, but the change may not be on the disk"))
+        return Error::failed(format!("{name} was changed, but the change may not have reached the disk"))
             .local_cause(system_reason(reason))
             .hint("check the disk before you start etcd: a power failure can undo the change, and lose later writes");
     }

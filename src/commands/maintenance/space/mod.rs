@@ -28,7 +28,7 @@ Examples:
   etcdtool space --from backup.db    # of a snapshot, without a server
   etcdtool space reclaim --dry-run
 
---keys reads all keys with their values, and once more without values as of the oldest revision.
+--keys reads all keys with their values, then again without values at the oldest revision.
 WRITTEN is the size of all values that were written since then: old revisions use this space until
 they are compacted. Free pages are reused by etcd; only a defragmentation returns them to the disk.
 If the keys do not explain the space in use, --keys also reads a history of

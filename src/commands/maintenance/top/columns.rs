@@ -74,7 +74,7 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
     Column {
         heading: "QUOTA",
-        about: "part of the quota that the file has used",
+        about: "share of the quota that the file uses",
         cell: |member| {
             let threshold = thresholds::QUOTA_USED_PERCENT;
             Cell::judged(member.quota_used_percent, |used| format!("{used:.0}%"), threshold)
@@ -82,7 +82,7 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
     Column {
         heading: "LAG",
-        about: "log entries of the leader that are not applied",
+        about: "leader's log entries that are not applied yet",
         cell: |member| {
             let lag = member.raft_lag.map(|lag| lag as f64);
             Cell::judged(lag, rate, thresholds::RAFT_LAG)
@@ -111,7 +111,7 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
     Column {
         heading: "READ",
-        about: "time of a linearizable read through the member",
+        about: "latency of a linearizable read on the member",
         cell: |member| Cell::number(member.read_seconds, latency),
     },
     Column {
@@ -121,7 +121,7 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
     Column {
         heading: "ERR/S",
-        about: "requests per second that the server failed",
+        about: "requests per second that failed on the server",
         cell: |member| Cell {
             level: member.failures,
             ..Cell::number(member.failed_requests_per_second, rate)

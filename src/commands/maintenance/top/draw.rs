@@ -267,7 +267,7 @@ fn help(styles: Styles) -> Text<'static> {
     lines.extend([
         Line::from(vec![
             Span::styled("Charts     ", HEADING),
-            "a bar is the highest value of its time; a gap has no value".into(),
+            "a bar is the peak in its time slot; a gap means no data".into(),
         ]),
         Line::from(
             "  WRITES/S applied puts and deletes; a delete counts once for any number of keys",

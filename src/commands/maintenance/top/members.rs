@@ -242,7 +242,7 @@ async fn measure(
         // A learner counts each call that it refuses as a failed request. So skip the read, and
         // connect before the first sample, because connecting makes such a call, too.
         let _ = bounded.connect().await;
-        let read = Err(Problem::failed("a learner serves no linearizable reads"));
+        let read = Err(Problem::failed("a learner does not serve linearizable reads"));
         (read, Sample::take(&bounded).await)
     } else {
         join(target.time_of_read(&bounded), Sample::take(&bounded)).await
@@ -250,7 +250,7 @@ async fn measure(
     let sample = match sample {
         // Reject another member's metrics, because the gRPC proxy can return any member's.
         Ok(sample) if sample.member().is_some_and(|id| id != target.0.member.id) => {
-            Err(Problem::failed("they are those of another member"))
+            Err(Problem::failed("the metrics belong to another member"))
         }
         sample => sample.map_err(|error| Problem::from(&error)),
     };

@@ -39,9 +39,9 @@ Examples:
   etcdtool top -o plain | tee load.txt        # a line per interval
   etcdtool top -c 1 -o jsonl | jq '.members[] | {name, wal_fsync_p99_seconds}'
 
-Keys: `q` quits, `?` shows all keys and columns. It scans no keys. The writes come from a watch of all
-keys, so one member sends everything that is written, values included; the watch pauses after
-16 MiB per interval. --no-writes turns it off.";
+Keys: `q` quits, `?` shows all keys and columns. The command does not scan keys. To count writes, it
+watches all keys, so one member sends it everything that is written, values included; the watch
+pauses after 16 MiB per interval. --no-writes turns it off.";
 
 const MIN_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -49,7 +49,7 @@ const MIN_INTERVAL: Duration = Duration::from_millis(100);
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct TopArgs {
-    /// Time between two updates
+    /// Time between updates
     #[arg(short, long, value_name = "DURATION", default_value = "2s", value_parser = positive)]
     interval: Duration,
     /// Exit after N updates

@@ -120,7 +120,7 @@ impl<'c> WriteCounter<'c> {
 
     fn refused(&mut self, message: &Message) {
         let reason = message.failure.as_ref().unwrap_or(&message.response.cancel_reason);
-        let failed = "the watch of all keys ended";
+        let failed = "the watch on all keys ended";
         self.is_refused = identify(reason) == Some(ServerError::PermissionDenied);
         let error = if self.is_refused {
             let settings = &self.cx.settings().connection;

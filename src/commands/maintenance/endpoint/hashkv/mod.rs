@@ -31,11 +31,11 @@ Examples:
 
 Hashes can be compared only at the same revision and compaction; --compare takes care of that. It
 queries --endpoints or, if that is a single one, all members of the cluster. If two members differ,
-it names the first differing keys, and `etcdtool diff` shows all. Members of different etcd versions
-may hash the same keys differently.
+it prints the first differing keys, and `etcdtool diff` shows them all. Members with different etcd
+versions may hash the same keys differently.
 
 --backend hashes the whole backend of a member: keys, leases, users, roles, alarms and members.
-Use it to check that a member has not changed, as when its data was moved. Members of a busy
+Use it to check that a member has not changed, for example after moving its data. Members of a busy
 cluster differ, because each has applied a different number of writes.";
 
 /// The number of differing keys that --compare names.

@@ -52,7 +52,8 @@ impl DifferentKeys {
             );
         }
         let keys: Vec<_> = self.keys.iter().map(|key| printable(key)).collect();
-        format!("the members differ, first in the keys {}", keys.join(", "))
+        let noun = if keys.len() == 1 { "key" } else { "keys" };
+        format!("the members differ, starting with the {noun} {}", keys.join(", "))
     }
 
     /// A hint with the command that shows all differing keys.

@@ -23,11 +23,11 @@ Examples:
     jq -r 'select(.status.is_leader) | .endpoint'
 
 A narrow terminal shows the most important columns only; -o json has everything.
-Exit code 6 if some endpoints did not respond, 3 if none did, 7 if the log-in was refused.";
+Exit code 6 if some endpoints did not respond, 3 if none did, 7 if the login was refused.";
 
 /// Show version, database size, role and raft progress of endpoints
 ///
-/// Endpoints that are down have a row, too; with -w they are named on stderr.
+/// Endpoints that are down also get a row; with -w they are listed on stderr.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct StatusArgs {}

@@ -36,11 +36,11 @@ pub(super) async fn for_missing_members(
 
     let missing = Vec::from_iter(targets.failed.iter().map(|(name, _)| name.as_str())).join(", ");
     message!(
-        "{REACH_MEMBERS}. To free only the members that respond:
+        "{REACH_MEMBERS}. To free space only on the members that are responding:
         1. drop the history: `{}`
         2. defragment, and ignore exit code 6: `{}`
         3. allow writes: `{}`
-        4. when {missing} is back, free it too, or it can raise the alarm again: `{}`
+        4. once {missing} can be reached again, free space there too, or the alarm may be raised again: `{}`
         If writes are still refused a minute after step 3, repeat steps 2 and 3 once. If that does not help, delete keys{}, and start again at step 1.",
         compaction,
         Suggestion::on_cluster("defrag --cluster --keep-going"),

@@ -31,14 +31,14 @@ Examples:
   etcdtool space reclaim --keep 1000 --yes
 
 It drops old revisions, defragments the members one at a time, the leader last, and disarms the
-NOSPACE alarm once no member is known to use 90% of its quota. Current keys stay. It works while
-the alarm is raised, and can be interrupted and run again.
+NOSPACE alarm once no member is known to use 90% of its quota. Current keys are kept. It works
+while the alarm is raised, and can be interrupted and run again.
 
-A member keeps voting while it defragments, but serves no clients. The leader first hands the
-leadership over if it would be away for long; a new leader restarts the TTL of every lease.
+A member keeps voting while it defragments, but does not serve clients. If the leader would be
+blocked for long, it first hands over the leadership; a new leader restarts the TTL of every lease.
 
 Exit code 6 if the databases are still full, or if a member does not respond; the hint then shows
-how to free the others.";
+how to free space on the others.";
 
 /// The alarm stays raised if a member is known to use at least this fraction of its quota.
 const MAX_USED: f64 = 0.9;
@@ -69,7 +69,7 @@ pub(super) async fn run(
     printer.check::<SpaceReclaimOutput>()?;
     let metrics = args.metrics.endpoints()?;
     let mut other_runs = OtherRuns::in_cluster(cx.connector(), &metrics).await;
-    let message = "not all members respond: nothing was changed";
+    let message = "not all members are responding: nothing was changed";
     let targets =
         other_runs.when_idle(async || check_members(args.keep, cx, message).await).await?;
     other_runs.narrow_to(&targets.members);
@@ -86,7 +86,7 @@ pub(super) async fn run(
         cx.reporter().status(&line);
     }
     if cx.must_ask(args.guard) {
-        cx.reporter().line("each member serves no requests while it is defragmented");
+        cx.reporter().line("a member does not serve requests while it is being defragmented");
         cx.agree("Compact and defragment all members?")?;
     }
     let connection = cx.connection_after_prompt();
@@ -155,7 +155,8 @@ async fn free_space(
     let members = reclaim.members.iter().map(|it| it.target.clone()).collect();
     let prepare = async |target: &DefragTarget| {
         let check_and_settle = async || {
-            let message = "not all members respond: the next one is not defragmented";
+            let message =
+                "not all members are responding: stopped before defragmenting the next one";
             check_members(args.keep, cx, message).await?;
             target.settled_status(cx.connector()).await.map(drop)
         };
@@ -200,7 +201,7 @@ async fn plan(
         match read_keys(cx).await {
             Ok(keys) => Some(keys),
             Err(error) => {
-                cx.reporter().warn(&format!("the largest prefixes are not known: {error}"));
+                cx.reporter().warn(&format!("cannot determine the largest prefixes: {error}"));
                 None
             }
         }

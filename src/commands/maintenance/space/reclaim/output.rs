@@ -82,9 +82,9 @@ impl SpaceReclaimOutput {
             let written = readable_size(most.sizes.written);
             let scope = match most.name.as_slice() {
                 b"" => "in keys without /".to_owned(),
-                name => format!("with the prefix '{}'", printable(name)),
+                name => format!("under the prefix '{}'", printable(name)),
             };
-            lines.push(format!("written most since the last compaction: {written} {scope}"));
+            lines.push(format!("most written since the last compaction: {written} {scope}"));
         }
         lines.push(match self.revision {
             Some(revision) => format!("compact: drop the history before revision {revision}"),

@@ -22,7 +22,7 @@ pub(crate) const NO_QUORUM: &str = "no-quorum";
 
 /// The remedy for overload. On Kubernetes all requests come from the API servers, which must keep
 /// running.
-const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, leave that running and throttle its caller";
+const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, leave it running and throttle its caller instead";
 
 /// A reason why the cluster is slow, or why a member does not work.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl RemedyAction {
     /// The last resort for a cluster without a quorum.
     fn lost_majority() -> Self {
         Self::Advice(message!(
-            "if a majority is lost for good, `{}` continues from a survivor: see `{}`",
+            "if a majority is permanently lost, rebuild the cluster from a surviving member with `{}`: see `{}`",
             Suggestion::local("member recover"),
             Suggestion::local("help lost-majority")
         ))

@@ -27,7 +27,7 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
         .evidence(format!("{name} is the only member of its cluster"))
         .evidence(format!("these endpoints belong to another cluster: {}", others.join(", ")))
         .now(RemedyAction::advice(
-            "if the servers are meant to be separate, give only the --endpoints of one of them",
+            "if the servers are meant to be separate, set --endpoints to only one of them",
         ));
     Some(with_remedy(cause))
 }
@@ -41,12 +41,12 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
     }
     let name = member.shown_name();
     let summary = format!(
-        "a separate cluster runs at the address of {name}, as after an empty start or a restore of only some members"
+        "a separate cluster is running at {name}'s address, which can happen after starting it without data or restoring only some members"
     );
     let cause = Cause::new(ID, Some(&name), summary)
         .evidence(reason)
         .now(RemedyAction::advice(
-            "let the clients use only one of the two clusters, because neither receives the writes of the other",
+            "point all clients at just one of the two clusters, because neither receives the other's writes",
         ));
     Some(with_remedy(cause))
 }
@@ -72,12 +72,12 @@ pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
 }
 
 fn describe_alone(log: &LogOutput, name: &str, cluster_id: &str) -> String {
-    format!("{}: {name} is the only member of the cluster {cluster_id}", log.source)
+    format!("{}: {name} is the only member of cluster {cluster_id}", log.source)
 }
 
 fn cause(name: &str) -> Cause {
     let summary = format!(
-        "{name} is a cluster of its own, as after a restore with only itself in --initial-cluster"
+        "{name} is a cluster of its own, which can happen after a restore with no other member in --initial-cluster"
     );
     Cause::new(ID, None, summary)
 }
@@ -85,7 +85,7 @@ fn cause(name: &str) -> Cause {
 fn with_remedy(cause: Cause) -> Cause {
     cause
         .now(RemedyAction::advice(message!(
-            "keep the files of all members, because each one can have writes that the others lack; run `{}` for each endpoint, to see which members belong together",
+            "keep the files of all members, because each may have writes that the others are missing; run `{}` for each endpoint to see which members belong together",
             Suggestion::local("member list --endpoints").arg("ENDPOINT")
         )))
         .then(RemedyAction::advice(message!(

@@ -23,15 +23,15 @@ const INCIDENT_EVENTS: [(LogEvent, u64, &str); 13] = [
     (LogEvent::Delay, 20, "late requests or heartbeats"),
     (LogEvent::Timeout, 3, "timeouts"),
     (LogEvent::Campaign, 3, "elections"),
-    (LogEvent::Waits, 3, "waits for a majority at the start"),
+    (LogEvent::Waits, 3, "waiting for a majority at startup"),
     // 24 failed probes cover a minute, which is longer than a peer takes to restart.
-    (LogEvent::PeerUnreachable, 24, "failed probes of a peer"),
+    (LogEvent::PeerUnreachable, 24, "failed peer probes"),
     (LogEvent::Handshake, OFTEN_REPEATED, "refused connections"),
     (LogEvent::LowSpace, 1, "writes to a full disk"),
-    (LogEvent::NoDescriptors, 1, "shortages of file descriptors"),
+    (LogEvent::NoDescriptors, 1, "file descriptor shortages"),
     (LogEvent::Quota, 1, "writes beyond the quota"),
     (LogEvent::HashMismatch, 1, "reports of corrupt data"),
-    (LogEvent::Killed, 1, "kills of the process"),
+    (LogEvent::Killed, 1, "process kills"),
     (LogEvent::Fatal, 1, "fatal errors"),
 ];
 

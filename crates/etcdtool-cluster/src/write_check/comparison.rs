@@ -97,11 +97,11 @@ impl<'a> Comparison<'a> {
     pub(super) fn subject(&self) -> String {
         let key = printable(self.write.keys.key());
         match self.write.change {
-            Change::Put { .. } => format!("its last write of the key {key}"),
+            Change::Put { .. } => format!("the member's last write to key {key}"),
             Change::Delete if self.write.keys.is_single() => {
-                format!("its deletion of the key {key}")
+                format!("the member's deletion of key {key}")
             }
-            Change::Delete => format!("its deletion of the keys from {key} on"),
+            Change::Delete => format!("the member's deletion of the range starting at {key}"),
         }
     }
 

@@ -31,7 +31,9 @@ pub async fn compare(files: &MemberFiles, cluster: Id, connection: &Connection) 
         return WriteVerdict::default();
     }
     let Some(tail) = files::read_tail(files) else {
-        return WriteVerdict::Unknown("its newest writes cannot be read from the files".to_owned());
+        return WriteVerdict::Unknown(
+            "the member's newest writes cannot be read from its files".to_owned(),
+        );
     };
     let is_foreign = files.ids.is_some_and(|ids| Id(ids.cluster) != cluster);
     if let Some(verdict) = verdict::of_files(&tail, is_foreign) {

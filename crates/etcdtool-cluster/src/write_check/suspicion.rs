@@ -24,9 +24,10 @@ pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String
     let may_have_puts = tail.is_partial || !stored.is_empty() || !logged.is_empty();
     match (count_matches(&stored), count_matches(&logged)) {
         (Err(reason), _) | (_, Err(reason)) => Some(reason),
-        (Ok(0), Ok(0)) if may_have_puts => {
-            Some("the cluster has none of its newest writes, or has overwritten them".to_owned())
-        }
+        (Ok(0), Ok(0)) if may_have_puts => Some(
+            "the cluster has none of the member's newest writes, or has overwritten them"
+                .to_owned(),
+        ),
         _ => None,
     }
 }
@@ -72,7 +73,7 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
     for put in puts {
         let key = put.write.keys.key();
         let Some(readings) = put.readings else {
-            return Err(format!("this user may not read the key {}", printable(key)));
+            return Err(format!("this user is not allowed to read key {}", printable(key)));
         };
 
         // Log entries carry no revisions, so judge a logged put by its order and the key's current

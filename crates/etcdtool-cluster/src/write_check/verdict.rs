@@ -24,10 +24,12 @@ pub(super) struct Position {
 pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<WriteVerdict> {
     let may_have_keys = tail.may_have_keys();
     if may_have_keys && is_foreign {
-        return Some(WriteVerdict::Differs("its files have keys of another cluster".to_owned()));
+        return Some(WriteVerdict::Differs(
+            "the member's files contain keys from another cluster".to_owned(),
+        ));
     }
     if !may_have_keys && (is_foreign || tail.writes.is_empty()) {
-        return Some(shared(tail, "its files have no keys".to_owned()));
+        return Some(shared(tail, "the member's files contain no keys".to_owned()));
     }
     None
 }
@@ -39,7 +41,7 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<WriteVerdic
     let own_revision = tail.revision;
     if revision < own_revision {
         return Some(WriteVerdict::Differs(format!(
-            "its files have revision {own_revision}, and the cluster only {revision}"
+            "the member's files are at revision {own_revision}, but the cluster is only at {revision}"
         )));
     }
     // Each revision needs a log entry, so too low an index reveals a restore, which keeps the
@@ -50,7 +52,7 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<WriteVerdic
     let own_index = tail.commit_index.max(tail.applied_index);
     if index < own_index || index < index_for_new_revisions {
         return Some(WriteVerdict::Differs(format!(
-            "the cluster's revision {revision} at log entry {index} does not continue its entry {own_index}, as after a restore"
+            "the cluster's revision {revision} at log entry {index} does not follow from the member's entry {own_index}, which can happen after a restore"
         )));
     }
     None
@@ -70,7 +72,7 @@ pub(super) fn of_readings(
         .map(|(write, readings)| Comparison::new(write, *readings))
         .collect();
     if let Some(lost) = comparisons.iter().find(|comparison| comparison.is_lost()) {
-        return WriteVerdict::Differs(format!("the cluster lacks {}", lost.subject()));
+        return WriteVerdict::Differs(format!("the cluster is missing {}", lost.subject()));
     }
     let unverified: Vec<_> =
         comparisons.iter().filter(|comparison| comparison.outcome != Outcome::Present).collect();
@@ -83,21 +85,22 @@ pub(super) fn of_readings(
     }
     if let Some(missing) = newest_missing(&comparisons) {
         return WriteVerdict::Unconfirmed(format!(
-            "the cluster seems to lack {}, which may have been confirmed to a client",
+            "the cluster seems to be missing {}, which may have been acknowledged to a client",
             missing.subject()
         ));
     }
     if let Some(newest) = unverified.first() {
         return WriteVerdict::Incomplete(format!(
-            "{} of its {} newest writes cannot be compared with the cluster, such as that of the key {}",
+            "{} of the member's {} newest writes cannot be compared with the cluster, such as the write to key {}",
             unverified.len(),
             comparisons.len(),
             printable(newest.write.keys.key())
         ));
     }
     let revision = position.revision;
-    let evidence =
-        format!("the cluster is at revision {revision}, and has the newest writes in its files");
+    let evidence = format!(
+        "the cluster is at revision {revision}, and has the newest writes from the member's files"
+    );
     shared(tail, evidence)
 }
 
@@ -119,7 +122,8 @@ fn newest_missing<'a>(comparisons: &'a [Comparison<'a>]) -> Option<&'a Compariso
 /// The verdict if the cluster has all writes that were read.
 fn shared(tail: &Tail, evidence: String) -> WriteVerdict {
     if tail.has_unread_entries {
-        let reason = "the end of its write-ahead log cannot be read, and can have further writes";
+        let reason =
+            "the end of the member's write-ahead log cannot be read, and may contain more writes";
         WriteVerdict::Incomplete(reason.to_owned())
     } else {
         WriteVerdict::Shared(evidence)

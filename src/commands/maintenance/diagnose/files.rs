@@ -26,7 +26,7 @@ pub(super) struct FileOptions {
     /// Read a member's log output from FILE, '-' for standard input; can be repeated
     #[arg(long, value_name = "FILE", num_args = 1..)]
     log: Vec<PathBuf>,
-    /// Check the data directory DIR of a member
+    /// Check a member's data directory DIR
     #[arg(long, value_name = "DIR")]
     data_dir: Option<PathBuf>,
     /// The member's write-ahead log directory, if not in --data-dir

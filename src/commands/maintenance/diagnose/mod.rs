@@ -33,9 +33,9 @@ Examples:
   etcdtool diagnose etcd.log
   journalctl -u etcd | etcdtool diagnose --data-dir /var/lib/etcd --log -
 
-Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
-Exit code 0 if nothing was found, 6 for a cause or if too little could be checked, and 7 if the
-cluster refuses the login.";
+Prints the causes, most likely first, each with evidence and a remedy. It does not change anything.
+Exits with 0 if nothing was found, 6 if a cause was found or too little could be checked, and 7 if
+the cluster refuses the login.";
 
 /// The maximum number of repeated log messages that match no rule to print on stderr.
 const MAX_MESSAGES: usize = 10;
@@ -113,8 +113,8 @@ fn report_notes(output: &DiagnoseOutput, cx: &Context) {
         cx.reporter().status(&format!("note: {}", note.line()));
     }
     if !omitted.is_empty() {
-        let count = counted(omitted.len(), "further repeated message", "further repeated messages");
-        cx.reporter().status(&format!("note: -o json has {count}"));
+        let count = counted(omitted.len(), "more repeated message", "more repeated messages");
+        cx.reporter().status(&format!("note: use -o json to see {count}"));
     }
 }
 

@@ -30,11 +30,11 @@ pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
         };
         cause.evidence.push(format!("{percent:.0}% of the writes go to {keys}"));
     } else {
-        let reason = writes.error.as_deref().unwrap_or("a watch has received no event");
+        let reason = writes.error.as_deref().unwrap_or("the watch received no events");
         diagnosis.gaps.push(Gap {
-            subject: format!("the keys that are written: {reason}"),
+            subject: format!("which keys are being written: {reason}"),
             needs: message!(
-                "run `{}` as a user that may read all keys",
+                "run `{}` as a user that can read all keys",
                 Suggestion::on_cluster("top")
             ),
             is_essential: false,

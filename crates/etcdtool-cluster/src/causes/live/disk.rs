@@ -20,7 +20,7 @@ const VERY_SLOW_OUTLIER: f64 = 0.05;
 /// metrics have no timestamps.
 const STALL_INTERVAL: f64 = 3600.0;
 
-const FASTER_DISK: &str = "move its data to a faster disk, or other writers away from its disk";
+const FASTER_DISK: &str = "move its data to a faster disk, or move other writers off its disk";
 
 /// Detects a hung disk. The raft loop waits for each sync, so the member commits nothing and sends
 /// nothing.
@@ -30,21 +30,23 @@ pub(super) fn hangs(subject: &Subject<'_>) -> Option<Cause> {
         return None;
     }
     let input = match subject.other_leader() {
-        Some(leader) if receives(subject.member, leader)? => "receives messages from the leader",
-        None if subject.leads() && work.pending_proposals > 0.0 => "has writes that wait",
+        Some(leader) if receives(subject.member, leader)? => {
+            "is receiving messages from the leader"
+        }
+        None if subject.leads() && work.pending_proposals > 0.0 => "has pending writes",
         _ => return None,
     };
     if work.committed_entries > 1.0 || sends(subject.member)? {
         return None;
     }
-    let evidence = format!("it {input}, but saves no log entry and sends nothing");
-    let mut cause = subject.cause("the disk of", "hangs").evidence(evidence);
+    let evidence = format!("it {input}, but is not saving log entries or sending anything");
+    let mut cause = subject.cause("the disk of", "is hung").evidence(evidence);
     if safety::can_stop(subject.members, subject.member.id) {
         let stop = format!("stop {}, so that its clients fail over", subject.name());
         cause = cause.now(RemedyAction::advice(stop));
     }
     Some(cause.then(RemedyAction::advice(
-        "repair the disk or its mount, and restart the member with the data that it has",
+        "repair the disk or its mount, and restart the member with its existing data",
     )))
 }
 
@@ -59,10 +61,10 @@ pub(super) fn very_slow(subject: &Subject<'_>) -> Option<Cause> {
 pub(super) fn slow(subject: &Subject<'_>) -> Option<Cause> {
     let sync = readable(slow_syncs(subject)?.0);
     let others = match subject.slowest_sync_of_others() {
-        Some(slowest) => format!("the others need {} at most, and ", readable(slowest)),
+        Some(slowest) => format!("the others take at most {}, and ", readable(slowest)),
         None => String::new(),
     };
-    let evidence = format!("a sync of its log takes {sync}; {others}good is below 10ms");
+    let evidence = format!("syncing its log takes {sync}; {others}it should be under 10ms");
     let cause = subject.with_effect(subject.cause("the disk of", "is slow").evidence(evidence));
     Some(subject.with_bypass(cause).then(RemedyAction::advice(FASTER_DISK)))
 }
@@ -90,7 +92,7 @@ pub(super) fn stalled(subject: &Subject<'_>) -> Option<Cause> {
         .cause("the disk of", "has stalled")
         .evidence(evidence)
         .now(RemedyAction::advice(
-            "find what used the disk then: the member logs the times as 'slow fdatasync'",
+            "find out what was using the disk at the time: search the member's log for 'slow fdatasync'",
         ))
         .then(RemedyAction::advice(FASTER_DISK));
     Some(cause)
@@ -101,7 +103,7 @@ pub(super) fn stalls(member: &Member, now: i64) -> Option<(String, bool)> {
     let count = Some(member.work()?.stalled_syncs).filter(|it| *it > 0.0)?;
     let uptime = (now as f64 - member.metrics.as_ref().ok()?.started?).max(1.0);
     let sentence = format!(
-        "{} of the log of {} took more than a second since its start {} ago",
+        "{} of {}'s log took more than a second since it started {} ago",
         counted(count as u64, "sync", "syncs"),
         member.shown_name(),
         readable(uptime.round()),

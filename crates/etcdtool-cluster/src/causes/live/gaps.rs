@@ -14,7 +14,7 @@ const SLOW_REQUEST: f64 = 0.1;
 /// The minimum number of log entries during the sample for judging the disks.
 const MIN_ENTRIES: f64 = 5.0;
 
-const LOGS: &str = "add the logs of the members with --log FILE";
+const LOGS: &str = "add the members' logs with --log FILE";
 
 pub(in crate::causes) fn find(
     seen: &Observation,
@@ -23,18 +23,16 @@ pub(in crate::causes) fn find(
 ) -> Vec<Gap> {
     let members = match &seen.members {
         Ok(_) if seen.is_kine => {
-            let needs = message!(
-                "check its database; `{}` measures a read",
-                Suggestion::on_cluster("health")
-            );
-            return vec![essential("kine, which has no members and no metrics of etcd", needs)];
+            let needs =
+                message!("check its database; `{}` times a read", Suggestion::on_cluster("health"));
+            return vec![essential("kine, which has no members or etcd metrics", needs)];
         }
         Ok(members) => members,
         Err(problem) => {
             let needs = match problem.kind {
                 ProblemKind::Refused => login_advice(&problem.reason, seen),
                 _ if seen.is_at_learner => "set --endpoints to a voter",
-                _ => "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR",
+                _ => "set --endpoints to a running member, or use --log FILE and --data-dir DIR",
             };
             return vec![essential(format!("the cluster: {}", problem.reason), needs)];
         }
@@ -43,8 +41,8 @@ pub(in crate::causes) fn find(
     let mut gaps: Vec<_> = findings.iter().filter_map(|it| unknown(it, seen)).collect();
     let lacks_work = members.iter().any(|it| it.metrics.is_ok() && it.work().is_none());
     if seen.proxy.is_none() && lacks_work {
-        let needs = "measure again with this version, and a --sample of at least 2s";
-        gaps.push(essential("the load and the links of the members", needs));
+        let needs = "measure again with this version and a --sample of at least 2s";
+        gaps.push(essential("the members' load and network links", needs));
     }
 
     gaps.extend(causes.iter().filter_map(details));
@@ -80,8 +78,8 @@ fn unknown(finding: &Finding, seen: &Observation) -> Option<Gap> {
         return None;
     }
     let needs = match finding.check {
-        Check::Metrics => "name the values of --listen-metrics-urls with --metrics-url",
-        Check::Members => "run the command where it reaches each member",
+        Check::Metrics => "set --metrics-url to the members' --listen-metrics-urls",
+        Check::Members => "run the command from a machine that can reach every member",
         Check::Quorum | Check::Status => login_advice(&finding.message, seen),
         Check::Leader => LOGS,
         _ => return None,
@@ -97,11 +95,11 @@ pub(in crate::causes) fn details(cause: &Cause) -> Option<Gap> {
             let needs = "add its log with --log FILE, and its data with --data-dir DIR";
             return Some(optional(format!("why {member} is down"), needs));
         }
-        "large-ranges" => "the keys that are read, and the address of the client",
-        "login-storm" | "write-flood" => "the address of the client",
+        "large-ranges" => "which keys are being read, and the client's address",
+        "login-storm" | "write-flood" => "the client's address",
         _ => return None,
     };
-    Some(optional(subject, &format!("add the log of {member} with --log FILE")))
+    Some(optional(subject, &format!("add {member}'s log with --log FILE")))
 }
 
 /// Signs of a slow or broken cluster that no rule explains.
@@ -122,13 +120,13 @@ fn slow_requests(member: &Member) -> Option<String> {
     let name = member.shown_name();
     let latency = member.latency;
     if is_stalled(member) {
-        return Some(format!("{name} has not answered a read"));
+        return Some(format!("{name} did not respond to a read"));
     }
     for (time, kind) in [(latency.write, "write"), (latency.read, "read")] {
         if let Some(time) = time
             && member.own_time(time) >= SLOW_REQUEST
         {
-            return Some(format!("{name} needs {} for a {kind}", readable(time)));
+            return Some(format!("{name} takes {} to serve a {kind}", readable(time)));
         }
     }
     None
@@ -139,6 +137,6 @@ fn slow_requests(member: &Member) -> Option<String> {
 fn idle_disks(members: &[Member]) -> Option<Gap> {
     let most_entries =
         members.iter().filter_map(Member::work).map(|it| it.committed_entries).reduce(f64::max)?;
-    let needs = "log in as a user with the role root, or measure longer with --sample 30s";
+    let needs = "log in as a user with the root role, or measure longer with --sample 30s";
     (most_entries < MIN_ENTRIES).then(|| essential("the disks: there were too few writes", needs))
 }

@@ -33,14 +33,14 @@ fn overload(subject: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
 
 pub(super) fn logins(subject: &Subject<'_>) -> Option<Cause> {
     let work = subject.member.work().filter(|it| it.login_rate >= LOGINS)?;
-    let cause = subject.cause("clients log in too often at", "").evidence(format!(
-        "{:.0} log-ins per second, each with a password hash; the member uses {:.1} cores",
+    let cause = subject.cause("clients are logging in too often at", "").evidence(format!(
+        "{:.0} logins per second, each of which hashes a password; the member is using {:.1} cores",
         work.login_rate, work.cpu
     ));
     Some(overload(
         subject,
         cause,
-        "let clients reuse their connection and token, or use client certificates",
+        "have clients reuse their connection and token, or use client certificates",
     ))
 }
 
@@ -51,14 +51,14 @@ pub(super) fn watchers(subject: &Subject<'_>) -> Option<Cause> {
         return None;
     }
     let watchers = subject.member.metrics.as_ref().ok()?.activity.watchers.unwrap_or(0.0);
-    let cause = subject.cause("", "has too many watchers of the same keys").evidence(format!(
-        "{watchers:.0} watchers receive {:.0} events per second, {per_put:.0} for each put",
+    let cause = subject.cause("", "has too many watchers on the same keys").evidence(format!(
+        "{watchers:.0} watchers are receiving {:.0} events per second, {per_put:.0} for each put",
         work.event_rate
     ));
     Some(overload(
         subject,
         cause,
-        "let clients share one watch, or watch through etcd's gRPC proxy",
+        "have clients share one watch, or watch through etcd's gRPC proxy",
     ))
 }
 
@@ -66,21 +66,21 @@ pub(super) fn ranges(subject: &Subject<'_>) -> Option<Cause> {
     let work = subject.member.work().filter(|it| it.read_byte_rate > READ_BYTES)?;
     let bytes = humanize::bytes(work.read_byte_rate as i64);
     let cause = subject
-        .cause("clients read large ranges from", "")
-        .evidence(format!("it sends {bytes} per second, without events and snapshots"))
+        .cause("clients are reading large ranges from", "")
+        .evidence(format!("it is sending {bytes} per second, not counting events and snapshots"))
         .now(RemedyAction::advice(
-            "measure again, and continue only if the load lasts: a single list ends by itself",
+            "measure again, and continue only if the load persists: a one-off list request will finish on its own",
         ));
-    Some(overload(subject, cause, "let clients read in pages, or read once and then watch"))
+    Some(overload(subject, cause, "have clients read in pages, or read once and then watch"))
 }
 
 pub(super) fn leases(subject: &Subject<'_>) -> Option<Cause> {
     let work = subject.member.work().filter(|it| it.lease_expiry_rate > EXPIRED_LEASES)?;
-    let cause = subject.cause("", "revokes too many expired leases").evidence(format!(
-        "{:.0} leases expire per second, and each costs a commit of the database",
+    let cause = subject.cause("", "is revoking too many expired leases").evidence(format!(
+        "{:.0} leases expire per second, and each one costs a database commit",
         work.lease_expiry_rate
     ));
-    let cause = overload(subject, cause, "let keys share a lease, and renew it");
+    let cause = overload(subject, cause, "attach the keys to a shared lease, and renew it");
     Some(cause.now(RemedyAction::advice("wait until the remaining leases have expired")))
 }
 
@@ -97,13 +97,13 @@ pub(super) fn writes(subject: &Subject<'_>) -> Option<Cause> {
     if rate <= WRITES || waiting <= WAITING_WRITES || all().any(|it| it.write_rate > own) {
         return None;
     }
-    let cause = subject.cause("clients write too much through", "").evidence(format!(
-        "the cluster gets {rate:.0} write requests per second, {own:.0} of them here; about {waiting:.0} wait at a time"
+    let cause = subject.cause("clients are sending too many writes through", "").evidence(format!(
+        "the cluster is receiving {rate:.0} write requests per second, {own:.0} of them through this member; about {waiting:.0} are pending at any time"
     ));
     Some(overload(
         subject,
         cause,
-        "let clients write less often, or several keys in one transaction",
+        "have clients write less often, or batch several keys into one transaction",
     ))
 }
 
@@ -112,16 +112,16 @@ pub(super) fn slow_watcher(subject: &Subject<'_>) -> Option<Cause> {
         .member
         .work()
         .filter(|it| it.slow_watchers > 0.0 && it.unsent_events >= UNSENT_EVENTS)?;
-    let watchers = counted(work.slow_watchers as u64, "watcher is", "watchers are");
+    let watchers = counted(work.slow_watchers as u64, "watcher was", "watchers were");
     let cause = subject
-        .cause("a client of", "does not read its events fast enough")
+        .cause("a client of", "is not reading its events fast enough")
         .evidence(format!(
-            "{watchers} behind at the start and at the end of the sample, and {:.0} events wait",
+            "{watchers} behind at both the start and the end of the sample, with {:.0} events queued",
             work.unsent_events
         ))
         .now(RemedyAction::advice(
             "find out why that client is busy; other clients are not slowed down",
         ))
-        .then(RemedyAction::advice("let it read events at once, or watch fewer keys"));
+        .then(RemedyAction::advice("have it read events as they arrive, or watch fewer keys"));
     Some(cause)
 }

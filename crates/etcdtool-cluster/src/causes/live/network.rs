@@ -26,7 +26,7 @@ pub(super) fn link_cut(subject: &Subject<'_>) -> Option<Cause> {
     }
     let cause = subject
         .cause("", &format!("is cut off from the leader {}", leader.shown_name()))
-        .evidence("it runs, but receives nothing from the leader and serves no reads");
+        .evidence("it is running, but receives nothing from the leader and is not serving reads");
     // Accept any traffic at all, because a member without a leader sends only occasional vote
     // requests.
     let is_bridge = |other: &&Member| {
@@ -56,11 +56,11 @@ pub(super) fn port_blocked(subject: &Subject<'_>) -> Option<Cause> {
     }
     let urls = subject.member.peer_urls.join(", ");
     let cause = subject
-        .cause("the leader does not reach the peer port of", "")
+        .cause("the leader cannot reach the peer port of", "")
         .evidence(
             "it receives messages from the leader and responds, but the leader receives nothing",
         )
-        .evidence("it serves no reads")
+        .evidence("it is not serving reads")
         .now(RemedyAction::advice(format!("allow connections from the other members to {urls}")));
     Some(cause)
 }
@@ -75,13 +75,13 @@ pub(super) fn link_missing(subject: &Subject<'_>) -> Option<Cause> {
     let urls = member.peer_urls.join(",");
     if is_closed_to_peers(member, subject.members) {
         let advice = message!(
-            "make {} listen at {urls} with --listen-peer-urls, and check its firewall and its peer certificate; if the member has moved, correct its URL with `{}`",
+            "make {} listen on {urls} with --listen-peer-urls, and check its firewall and its peer certificate; if the member has moved, correct its URL with `{}`",
             subject.name(),
             Suggestion::on_cluster("member update")
         );
         let cause = subject
             .cause("the other members cannot connect to", &format!("at its peer URL {urls}"))
-            .evidence("their metrics show no connection to it; it works only over the connections that it opens");
+            .evidence("their metrics show no connection to it; it works only over connections that it opens itself");
         return Some(cause.now(RemedyAction::advice(advice)));
     }
 
@@ -118,7 +118,7 @@ pub(super) fn delay(subject: &Subject<'_>) -> Option<Cause> {
         return None;
     }
     let evidence = format!(
-        "a round trip to {partner} takes about {}, which disks and CPUs do not explain; good is below 100ms",
+        "a round trip to {partner} takes about {}, which disk and CPU delays do not explain; it should be under 100ms",
         readable(time)
     );
     let cause =
@@ -156,8 +156,8 @@ pub(super) fn loss(subject: &Subject<'_>) -> Option<Cause> {
 
     let reads: usize = affected.iter().map(|it| it.latency.reads).sum();
     let through = if is_common { "all members" } else { &subject.name() };
-    let cause = subject.cause("the network link of", "loses or delays packets").evidence(format!(
-        "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
+    let cause = subject.cause("the network link of", "is dropping or delaying packets").evidence(format!(
+        "{late_reads} of {reads} reads through {through} were about {} late, which disk and CPU delays do not explain", readable(late_by)
     ));
     Some(subject.with_bypass(subject.with_effect(cause)).then(RemedyAction::advice(REPAIR)))
 }

@@ -1,6 +1,6 @@
 //! Members that are down, a lost quorum, and alarms.
 
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Suggestion, counted, message};
 
 use super::subject::{Subject, receives};
 use crate::causes::{Cause, NO_QUORUM, RemedyAction, separate};
@@ -40,7 +40,7 @@ pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
         (
             "is down",
             message!(
-                "start {} with the data that it has; if its process runs, read its log first: it can still be starting",
+                "start {} with its existing data; if it is already running, check its log first, as it may still be starting",
                 subject.name()
             ),
         )
@@ -55,8 +55,7 @@ pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
-    let start =
-        RemedyAction::advice("start the members that are down, with the data that they have");
+    let start = RemedyAction::advice("start the members that are down, with their existing data");
     let members = match &seen.members {
         Ok(members) => members,
         Err(problem) if problem.kind == ProblemKind::NoQuorum => {
@@ -89,7 +88,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let (start, last_resort) = if has_other_cluster {
         (
             RemedyAction::advice(
-                "find out whether the separate cluster has replaced this one, as after a restore; if so, stop the members of this cluster, and do not recover them",
+                "find out whether the separate cluster has replaced this one, for example after a restore; if so, stop the members of this cluster, and do not recover them",
             ),
             RemedyAction::advice(message!(
                 "only if this is the cluster to keep: stop the separate one, start the members that are down, and see `{}` if too few remain",
@@ -100,15 +99,15 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         (start, RemedyAction::lost_majority())
     };
 
+    let verb = if running == 1 || all == 1 { "is" } else { "are" };
+    let voters_running = format!("{running} of {} {verb} running", counted(all, "voter", "voters"));
     let cause = Cause::new(NO_QUORUM, None, "the cluster has no quorum");
     let mut cause = if running < needed {
-        cause
-            .evidence(format!("voters that run: {running} of {all}; a quorum is {needed}"))
-            .now(start)
+        cause.evidence(format!("{voters_running}, but a quorum needs {needed}")).now(start)
     } else if has_no_leader {
-        cause
-            .evidence(format!("voters that run: {running} of {all}, but none has a leader"))
-            .now(RemedyAction::advice("check that the members reach each other at their peer URLs"))
+        cause.evidence(format!("{voters_running}, but none has a leader")).now(
+            RemedyAction::advice("check that the members can reach each other at their peer URLs"),
+        )
     } else {
         return None;
     };
@@ -131,6 +130,6 @@ pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
         now: finding.command.iter().cloned().map(RemedyAction::Tool).collect(),
         then: finding.advice.iter().cloned().map(RemedyAction::Advice).collect(),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
-            .evidence("the alarm is in the status of the members")
+            .evidence("the members report the alarm in their status")
     })
 }

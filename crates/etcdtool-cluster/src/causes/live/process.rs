@@ -15,32 +15,32 @@ pub(super) fn defragmentation(subject: &Subject<'_>) -> Option<Cause> {
     if !subject.member.work()?.is_defragmenting {
         return None;
     }
-    Some(with_defragmentation_steps(subject.cause("", "defragments its database")))
+    Some(with_defragmentation_steps(subject.cause("", "is defragmenting its database")))
 }
 
 /// The defragmentation that has blocked the login, so that no member could be measured.
 pub(super) fn defragmenting_endpoint(seen: &Observation) -> Option<Cause> {
-    let summary = "the member at the endpoint defragments its database";
+    let summary = "the member at the endpoint is defragmenting its database";
     let cause = Cause::new(DEFRAGMENTATION, None, summary);
     seen.is_blocked_by_defragmentation.then(|| with_defragmentation_steps(cause))
 }
 
 fn with_defragmentation_steps(cause: Cause) -> Cause {
     cause
-        .evidence("its metrics show a defragmentation, during which it serves no requests")
+        .evidence("its metrics show a defragmentation, during which it cannot serve requests")
         .now(RemedyAction::advice(
             "wait until it has finished, and send clients to the other members",
         ))
-        .then(RemedyAction::advice("defragment when there is little load, one member at a time"))
+        .then(RemedyAction::advice("defragment when the load is low, one member at a time"))
 }
 
 pub(super) fn compaction(subject: &Subject<'_>) -> Option<Cause> {
     let work = subject.member.work().filter(|it| it.compaction_share >= COMPACTION_SHARE)?;
     // Cap the share at 100%, because a batch that began before the sample is counted in full.
     let percent = work.compaction_share.min(1.0) * 100.0;
-    let evidence = format!("the compaction has locked its database for {percent:.0}% of the time");
+    let evidence = format!("compaction kept its database locked {percent:.0}% of the time");
     let cause = subject
-        .with_effect(subject.cause("", "removes many old revisions").evidence(evidence))
+        .with_effect(subject.cause("", "is compacting many old revisions").evidence(evidence))
         .now(RemedyAction::advice("wait until it has finished"))
         .then(RemedyAction::advice(
             "compact more often, so that each compaction removes fewer revisions",
@@ -50,14 +50,14 @@ pub(super) fn compaction(subject: &Subject<'_>) -> Option<Cause> {
 
 pub(super) fn cpu(subject: &Subject<'_>) -> Option<Cause> {
     let [own, others] = subject.cpu_shortage()?.map(readable);
-    let mut cause = subject.cause("", "lacks CPU").evidence(format!(
-        "it typically delays its responses by {own}, most others by {others} or less"
+    let mut cause = subject.cause("", "is short of CPU").evidence(format!(
+        "its responses are typically delayed by {own}, compared with {others} or less for most other members"
     ));
     if let Some(work) = subject.member.work() {
-        cause.evidence.push(format!("it uses {:.2} cores", work.cpu));
+        cause.evidence.push(format!("it is using {:.2} cores", work.cpu));
     }
     let for_good =
-        RemedyAction::advice("raise its CPU limit, or move other processes away from its machine");
+        RemedyAction::advice("raise its CPU limit, or move other processes off its machine");
     Some(subject.with_bypass(subject.with_effect(cause)).then(for_good))
 }
 
@@ -83,7 +83,7 @@ pub(super) fn clock(subject: &Subject<'_>) -> Option<Cause> {
     };
     let cause = subject
         .cause("the clock of", "is wrong")
-        .evidence(format!("it is at least {seconds:.0}s {direction} the clocks of a majority"))
+        .evidence(format!("it is at least {seconds:.0}s {direction} a majority of the members"))
         .now(RemedyAction::advice("synchronise it with NTP"));
     Some(cause)
 }

@@ -83,7 +83,7 @@ impl<'a> Subject<'a> {
             Some(fastest) if self.leads() => cause.now(move_leader(fastest)),
             Some(_) => {
                 let step = format!(
-                    "send clients to the other members: {} slows only its own",
+                    "send clients to the other members: {} only slows down its own clients",
                     self.name()
                 );
                 cause.now(RemedyAction::advice(step))

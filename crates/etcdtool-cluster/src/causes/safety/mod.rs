@@ -65,21 +65,21 @@ pub fn check_member(
 
     if quorum(seen, Some(id), now).is_none() {
         return blocker(
-            "the others were not seen to have a quorum",
-            "start the other members, and name them in --endpoints",
+            "could not confirm that the other members have a quorum",
+            "start the other members, and list them in --endpoints",
         );
     }
     if !seen.copies.is_empty() {
         return blocker(
-            "separate servers respond with the same IDs",
-            "name only the members of one cluster in --endpoints",
+            "separate servers are responding with the same IDs",
+            "list only the members of one cluster in --endpoints",
         );
     }
 
     check_corruption(members, id, &seen.corruption())?;
 
     if members.iter().any(|member| member.id == id && member.is_up()) {
-        let reason = format!("the member {id} responds");
+        let reason = format!("member {id} is still responding");
         return blocker(&reason, "check that the directory is not a copy");
     }
     // Files without an ID could belong to any member that is down, so `id` must be the only one.
@@ -108,7 +108,7 @@ fn check_corruption(members: &[Member], id: Id, corruption: &Corruption) -> Resu
             Standing::Named => {
                 return Err(Blocker::new(
                     format!(
-                        "another member has the alarm CORRUPT, and no majority confirms its data: {}",
+                        "another member has a CORRUPT alarm, and no majority confirms its data: {}",
                         corruption.caveat()
                     ),
                     message!(
@@ -120,7 +120,7 @@ fn check_corruption(members: &[Member], id: Id, corruption: &Corruption) -> Resu
             Standing::Outvoted => {
                 return Err(Blocker::new(
                     format!(
-                        "the alarm CORRUPT is raised, and the data of {name} differs from the majority"
+                        "the CORRUPT alarm is raised, and {name}'s data differs from the majority"
                     ),
                     message!(
                         "stop {name} first: see `{}`",
@@ -140,24 +140,24 @@ pub fn check_directory(files: &MemberFiles, id: Id) -> Result<(), Blocker> {
         && stored != id
     {
         return Err(Blocker::new(
-            format!("{path} belongs to the member {stored}, not to {id}"),
-            "run the command on the machine of that member",
+            format!("{path} belongs to member {stored}, not to {id}"),
+            "run the command on that member's machine",
         ));
     }
 
     match &files.state {
         State::InUse => {
             return Err(Blocker::new(
-                format!("etcd runs on {path}"),
+                format!("etcd is running on {path}"),
                 "check that this is the right machine, and stop etcd there",
             ));
         }
         State::Unreadable(reason) => {
-            return Err(Blocker::new(reason, "run the command as the user of etcd"));
+            return Err(Blocker::new(reason, "run the command as the user that runs etcd"));
         }
         State::Empty => {
             return Err(Blocker::new(
-                format!("{path} has no data of etcd"),
+                format!("{path} contains no etcd data"),
                 "check the path and its mount",
             ));
         }
@@ -166,14 +166,14 @@ pub fn check_directory(files: &MemberFiles, id: Id) -> Result<(), Blocker> {
 
     if files.data_dir.ends_with("db/etcd-tmp") {
         return Err(Blocker::new(
-            format!("{path} is the temporary copy of k3s or RKE2"),
-            "give the directory etcd beside it as --data-dir",
+            format!("{path} is a temporary copy made by k3s or RKE2"),
+            "set --data-dir to the etcd directory next to it",
         ));
     }
     if let Some(stray) = &files.stray_path {
         return Err(Blocker::new(
-            format!("{} does not fit the given directories", stray.display()),
-            "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
+            format!("{} does not fit etcd's layout for the given directories", stray.display()),
+            "pass the same --data-dir and --wal-dir that the member uses, and keep other files out of its write-ahead log directory",
         ));
     }
     Ok(())
@@ -194,16 +194,16 @@ pub fn check_writes(files: &MemberFiles) -> Result<&str, Blocker> {
             ),
         )),
         WriteVerdict::Differs(reason) => Err(Blocker::new(
-            format!("the files have writes that the others lack: {reason}"),
+            format!("the files contain writes that the other members do not have: {reason}"),
             message!(
-                "decide which data is right, and save the keys that are needed: see `{}`",
+                "decide which data is correct, and save the keys that you need: see `{}`",
                 Suggestion::local("help diagnose")
             ),
         )),
         WriteVerdict::Unknown(reason) => Err(Blocker::new(
-            format!("the others were not shown to have the data: {reason}"),
+            format!("could not confirm that the other members have the data: {reason}"),
             message!(
-                "check that the cluster was not restored or founded again: see `{}`",
+                "check that the cluster was not restored or recreated: see `{}`",
                 Suggestion::local("help diagnose")
             ),
         )),

@@ -59,7 +59,8 @@ fn other_voters_must_be_a_majority_that_serves_reads() {
         // The member was removed.
         ("uu", true),
     ] {
-        let expected = if has_quorum { "" } else { "the others were not seen to have a quorum" };
+        let expected =
+            if has_quorum { "" } else { "could not confirm that the other members have a quorum" };
         assert_eq!(objection(&files(), &cluster(states)), expected, "{states}");
     }
 }
@@ -82,7 +83,7 @@ fn member_can_stop_if_a_majority_of_other_voters_runs() {
 
 #[test]
 fn member_that_responds_keeps_its_files() {
-    assert_eq!(objection(&files(), &cluster("uuu")), "the member 3 responds");
+    assert_eq!(objection(&files(), &cluster("uuu")), "member 3 is still responding");
 }
 
 #[test]
@@ -110,8 +111,8 @@ fn alarm_of_another_member_is_no_obstacle_if_the_hashes_clear_it() {
         ("uud", "77-", ""),
         ("uud", "87-", "the one that was the leader"),
         ("uud", "7--", "the one that was the leader"),
-        ("uuduu", "87-77", "the data of m1 differs"),
-        ("uuduu", "77-78", "the data of m5 differs"),
+        ("uuduu", "87-77", "m1's data"),
+        ("uuduu", "77-78", "m5's data"),
     ] {
         let mut seen = cluster(states);
         seen.members.as_mut().unwrap()[0].alarms.push(AlarmKind::Corrupt);
@@ -141,15 +142,12 @@ fn files_without_an_id_must_be_those_of_the_only_member_that_is_down() {
 fn directory_must_be_the_unused_data_of_that_member() {
     type Change = fn(&mut MemberFiles);
     let cases: [(Change, &str); 6] = [
-        (
-            |files| files.ids = Some(Ids { member: 0xa, cluster: 9 }),
-            "belongs to the member a, not to 3",
-        ),
-        (|files| files.state = State::InUse, "etcd runs on"),
+        (|files| files.ids = Some(Ids { member: 0xa, cluster: 9 }), "member a, not to 3"),
+        (|files| files.state = State::InUse, "running on /data"),
         (|files| files.state = State::Unreadable("denied".to_owned()), "denied"),
-        (|files| files.state = State::Empty, "has no data"),
+        (|files| files.state = State::Empty, "no etcd data"),
         (|files| files.data_dir = "/k3s/db/etcd-tmp".into(), "temporary copy"),
-        (|files| files.stray_path = Some("/wal/notes".into()), "does not fit"),
+        (|files| files.stray_path = Some("/wal/notes".into()), "/wal/notes"),
     ];
     for (change, expected) in cases {
         let mut files = files();

@@ -244,10 +244,10 @@ impl<'a> Case<'a> {
             return None;
         }
         if log.is_mixed {
-            return Some(format!("{} has lines of several members", log.source));
+            return Some(format!("{} contains lines from several members", log.source));
         }
         if log.order != Order::Certain {
-            return Some(format!("the times in {} go back", log.source));
+            return Some(format!("the timestamps in {} go backwards", log.source));
         }
         let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
         // A re-added member has no name until it starts with its own data, so only a named member
@@ -255,7 +255,7 @@ impl<'a> Case<'a> {
         let is_stale =
             self.listed.is_some_and(|it| it.id.to_string() != *id && !it.name.is_empty());
         is_stale
-            .then(|| format!("{} is the log of the member {id}, and it has another ID", log.source))
+            .then(|| format!("{} is the log of member {id}, but the cluster lists a different ID for this member", log.source))
     }
 
     /// The names of the other members, if they were seen to have a quorum without this one.
@@ -282,7 +282,9 @@ impl<'a> Case<'a> {
             return None;
         }
         if self.is_inferred {
-            cause.evidence.push(format!("{} is the only member that does not respond", self.who()));
+            cause
+                .evidence
+                .push(format!("{} is the only member that is not responding", self.who()));
         }
         Some(cause)
     }

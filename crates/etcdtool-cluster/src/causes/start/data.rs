@@ -11,8 +11,8 @@ use crate::member_files::{State, WriteVerdict};
 pub(super) const COPIED: &str = "data-of-other-member";
 pub(super) const OTHER_CLUSTER: &str = "cluster-id-mismatch";
 const CHECK_PATHS: &str =
-    "check --data-dir, --wal-dir and their mounts first: the data can be elsewhere";
-const NEWER_ETCD: &str = "etcd 3.5.5 and 3.5.6 stop at a partly written last record, which 3.5.7 and later repair: before you restore a backup, which loses writes, copy the data directory and any --wal-dir, and start the newest etcd 3.5 on the copy; if that works, keep using the copy";
+    "check --data-dir, --wal-dir and their mounts first: the data may be somewhere else";
+const NEWER_ETCD: &str = "etcd 3.5.5 and 3.5.6 fail on a partly written last record, which 3.5.7 and later can repair. Restoring a backup loses writes, so first copy the data directory and any --wal-dir, and start the newest etcd 3.5 on the copy; if that works, keep using the copy";
 
 pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     let who = case.who();
@@ -34,7 +34,7 @@ pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
             let summary =
                 format!("{who} was added again, but still has the data from before its removal");
             let added =
-                format!("the cluster has the new member {} at {}", new.id, new.peer_urls.join(","));
+                format!("the cluster lists a new member {} at {}", new.id, new.peer_urls.join(","));
             case.cause("added-with-old-data", summary, evidence)?.evidence(added)
         }
         None => {
@@ -50,7 +50,7 @@ pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
         && *own != seen.to_string()
         && case.listed.is_some()
     {
-        Some(format!("its cluster ID is {own}, that of the others is {seen}"))
+        Some(format!("its cluster ID is {own}, but the other members have {seen}"))
     } else {
         None
     };
@@ -63,11 +63,11 @@ pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
     });
     let line = if is_blamed { case.line(LogEvent::ForeignRequest) } else { None };
     let summary = format!(
-        "{} has the data of another cluster than the members that connect to it",
+        "{} has data from a different cluster than the members connecting to it",
         case.who()
     );
     let cause = case.cause(OTHER_CLUSTER, summary, [ids, line])?;
-    let warning = "keep clients away from it, and do not delete its data: the writes that it has accepted are nowhere else";
+    let warning = "keep clients away from it, and do not delete its data: it has the only copy of the writes that it accepted";
     Some(case.replace(cause.now(RemedyAction::advice(warning))))
 }
 
@@ -106,7 +106,7 @@ pub(super) fn snap_missing(case: &Case<'_>) -> Option<Cause> {
         _ => None,
     };
     let summary =
-        format!("{} lacks the .snap file at which its write-ahead log begins", case.who());
+        format!("{} is missing the .snap file that its write-ahead log starts from", case.who());
     let cause = case.cause("snap-missing", summary, [missing, case.line(LogEvent::WalNotFound)])?;
     Some(case.replace(cause))
 }
@@ -120,7 +120,7 @@ pub(super) fn database_behind(case: &Case<'_>) -> Option<Cause> {
     });
     let (id, state) = match indexes {
         Some((0, _)) => ("db-missing", "missing or empty"),
-        Some(_) => ("db-old", "older than its log, as after a disk has lost writes"),
+        Some(_) => ("db-old", "older than its log, which can happen when a disk loses writes"),
         None => ("db-old", "older than its log, or missing"),
     };
     let indexes = indexes.map(|(applied, snapshot)| {
@@ -168,14 +168,14 @@ pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
     } else {
         None
     };
-    let summary = format!("{} has lost its data, and the cluster still lists it", case.who());
+    let summary = format!("{} has lost its data, but the cluster still lists it", case.who());
     let cause = case.cause("data-wiped", summary, [line, empty])?;
     Some(case.replace(cause.now(RemedyAction::advice(CHECK_PATHS))))
 }
 
 pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
     let summary = format!(
-        "{} lacks entries that it had confirmed, as after a start without its data, or on an old copy",
+        "{} is missing entries that it had acknowledged, which can happen when it is started without its data or from an old copy",
         case.who()
     );
     let cause = case.cause("data-rolled-back", summary, [case.line(LogEvent::LogTooShort)])?;
@@ -194,7 +194,7 @@ pub(super) fn other_timeline(case: &Case<'_>) -> Option<Cause> {
     };
     case.listed?;
     let summary = format!(
-        "the data of {} has another history than the cluster, although the IDs are equal",
+        "{}'s data has a different history from the cluster's, although the IDs match",
         case.who()
     );
     let cause = case.cause("data-of-other-history", summary, [Some(reason.clone())])?;
@@ -216,20 +216,20 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let who = member.shown_name();
-    let summary = format!("{who} runs on a copy of the data of another member");
+    let summary = format!("{who} is running on a copy of another member's data");
     let evidence = format!(
-        "{}: it starts as the member {}, and the member at its peer URL is {}",
+        "{}: it starts as member {}, but the member at its peer URL is {}",
         log.source, owner.id, member.id
     );
     Some(
         Cause::new(COPIED, Some(&who), summary)
             .evidence(evidence)
             .now(RemedyAction::advice(format!(
-                "stop etcd at {}, and keep its files: two processes with one ID can break the cluster",
+                "stop etcd at {}, and keep its files: two processes with the same ID can break the cluster",
                 member.peer_urls.join(",")
             )))
             .then(RemedyAction::advice(
-                message!("start it on its own data, or use `{}` and a new, empty --data-dir", Suggestion::on_cluster("member replace")),
+                message!("start it with its own data, or use `{}` and a new, empty --data-dir", Suggestion::on_cluster("member replace")),
             )),
     )
 }
@@ -240,17 +240,21 @@ pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let summary = format!(
-        "etcd has cut off the end of the write-ahead log of {}, as after a crash during a write",
+        "etcd truncated the end of {}'s write-ahead log, which can happen after a crash during a write",
         case.who()
     );
     let cause = case.cause("wal-torn", summary, [case.line(LogEvent::WalRepaired)])?;
     Some(
-        cause.now(RemedyAction::advice("nothing after a crash: the write was not confirmed")).then(
-            RemedyAction::advice("if there was no crash, the file was damaged: check the disk"),
-        ),
+        cause
+            .now(RemedyAction::advice(
+                "if it crashed, there is nothing to do: the write was never acknowledged",
+            ))
+            .then(RemedyAction::advice(
+                "if there was no crash, the file was damaged: check the disk",
+            )),
     )
 }
 
 fn check_disk() -> RemedyAction {
-    RemedyAction::advice("check the disk, and that it does not lose writes that it has confirmed")
+    RemedyAction::advice("check the disk, and make sure that it does not lose acknowledged writes")
 }

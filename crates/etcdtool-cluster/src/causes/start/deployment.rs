@@ -85,11 +85,11 @@ impl Deployment {
                 "on {who}, move etcd-pod.yaml out of {MANIFESTS}, and wait until the kubelet has stopped etcd"
             ),
             Self::Rancher("rke2-server") => format!(
-                "on {who}, stop the service rke2-server, and then its containers with rke2-killall.sh"
+                "on {who}, stop the rke2-server service, and then stop its containers with rke2-killall.sh"
             ),
-            Self::Rancher(service) => format!("on {who}, stop the service {service}"),
+            Self::Rancher(service) => format!("on {who}, stop the {service} service"),
             Self::Plain | Self::Talos | Self::Bitnami => {
-                format!("stop etcd on {who}, so that nothing restarts it")
+                format!("stop etcd on {who}, and make sure that nothing restarts it")
             }
         })
     }
@@ -97,8 +97,8 @@ impl Deployment {
     /// Where the flags of etcd are set.
     pub(super) fn configuration(self, who: &str) -> String {
         match self {
-            Self::Kubeadm => format!("etcd.yaml of {who}"),
-            _ => format!("the configuration of {who}"),
+            Self::Kubeadm => format!("{who}'s etcd.yaml"),
+            _ => format!("{who}'s configuration"),
         }
     }
 
@@ -127,39 +127,39 @@ impl Deployment {
             Self::Rancher(service) => vec![
                 Some(self.stop(who)),
                 advice(format!(
-                    "in the configuration of {who}, set server to the URL of another server, set the token, and remove cluster-init"
+                    "in {who}'s configuration, set 'server' to another server's URL, set the token, and remove cluster-init"
                 )),
                 Some(set_aside),
                 advice(format!(
-                    "on another server, delete the node of {who} with kubectl delete node, which also removes the member"
+                    "on another server, delete {who}'s node with kubectl delete node, which also removes the member"
                 )),
-                advice(format!("on {who}, start the service {service}")),
+                advice(format!("on {who}, start the {service} service")),
             ],
             Self::OpenShift => vec![
-                advice("take a backup, and turn off the quorum guard as in OpenShift's \"Replacing an unhealthy etcd member\"".to_owned()),
+                advice("take a backup, and turn off the quorum guard as described in OpenShift's \"Replacing an unhealthy etcd member\"".to_owned()),
                 Some(self.stop(who)),
                 Some(set_aside),
                 remove,
                 advice(format!(
-                    "continue that procedure: delete the secrets of {who} in openshift-etcd, set a new forceRedeploymentReason, and turn the guard on"
+                    "continue that procedure: delete {who}'s secrets in openshift-etcd, set a new forceRedeploymentReason, and turn the guard back on"
                 )),
             ],
             Self::Talos => vec![
-                advice(format!("save /var/lib/etcd of {who} with talosctl copy")),
+                advice(format!("save /var/lib/etcd from {who} with talosctl copy")),
                 removed.map(|id| {
-                    RemedyAction::advice(format!("at another node, run talosctl etcd remove-member {id}"))
+                    RemedyAction::advice(format!("on another node, run talosctl etcd remove-member {id}"))
                 }),
                 advice(format!(
-                    "reset only {who} with talosctl reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL, which erases all of /var, also local volumes"
+                    "reset only {who} with talosctl reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL, which erases all of /var, including local volumes"
                 )),
                 advice(format!("wait until {who} has joined, and do not run talosctl bootstrap")),
             ],
             Self::Bitnami => vec![
-                advice(format!("save a copy of the volume of {who}")),
+                advice(format!("save a copy of {who}'s volume")),
                 advice("if the chart has initialClusterState, set it to existing, and turn off startFromSnapshot".to_owned()),
                 remove,
                 advice(format!(
-                    "delete the volume claim of {who} and then its pod, while the other pods run: the new pod adds itself"
+                    "while the other pods are running, delete {who}'s volume claim and then its pod: the new pod adds itself to the cluster"
                 )),
             ],
         };

@@ -20,13 +20,14 @@ pub(super) fn unknown_flag(case: &Case<'_>) -> Option<Cause> {
     }
     let (_, flag) = case.event(LogEvent::UnknownFlag)?.text.split_once(": -")?;
     let flag = format!("--{}", flag.trim_start_matches('-'));
-    let summary = format!("{} has the flag {flag}, which its version of etcd lacks", case.who());
+    let summary =
+        format!("{} was started with {flag}, which its etcd version does not support", case.who());
     let cause = case.cause("unknown-flag", summary, [case.line(LogEvent::UnknownFlag)])?;
     Some(cause.now(RemedyAction::advice(format!("remove or rename {flag}, and start etcd again"))))
 }
 
 pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
-    let summary = format!("another process listens at a port of {}", case.who());
+    let summary = format!("another process is listening on one of {}'s ports", case.who());
     let mut cause = case.cause("port-in-use", summary, [case.line(LogEvent::PortInUse)])?;
     let (before, _) =
         case.event(LogEvent::PortInUse)?.text.split_once(": bind").unwrap_or_default();
@@ -34,7 +35,7 @@ pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
         cause.now.push(RemedyAction::Shell(format!("ss -ltnp 'sport = :{port}'")));
     }
     Some(cause.now(RemedyAction::advice(
-        "unless that process is a member that works, end it or change the port, and start etcd again",
+        "unless that process is a working member, stop it or change the port, and start etcd again",
     )))
 }
 
@@ -48,15 +49,17 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
     // denied.
     let can_be_denied = case.has(LogEvent::Denied) || case.log.is_none();
     let mut owners = None;
-    let mut remedy = RemedyAction::advice("give the user of etcd access to that path");
+    let mut remedy = RemedyAction::advice("give the user that runs etcd access to that path");
     if can_be_denied
         && let Some(files) = case.files
         && let Some(disk) = disk(case)
         && let Some((path, owner)) = &disk.foreign_file
     {
         let (user, group) = disk.owner;
-        owners =
-            Some(format!("{} belongs to user {owner}, and member/ to user {user}", path.display()));
+        owners = Some(format!(
+            "{} belongs to user {owner}, but member/ belongs to user {user}",
+            path.display()
+        ));
         // Limit chown to `member/` and the log, because the given directories may hold other
         // users' files. The trailing slash follows a symlink.
         let mut paths = vec![shell_path(&files.data_dir.join("member/"))];
@@ -67,7 +70,7 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
         }
         remedy = RemedyAction::Shell(format!("chown -R {user}:{group} {}", paths.join(" ")));
     }
-    let summary = format!("{} lacks the permission to open a file", case.who());
+    let summary = format!("{} does not have permission to open a file", case.who());
     let cause = case.cause("wrong-permissions", summary, [case.line(LogEvent::Denied), owners])?;
     Some(cause.now(remedy).now(RemedyAction::advice("start etcd again")))
 }
@@ -76,25 +79,25 @@ pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
     let free = disk(case).and_then(|it| it.free).filter(|free| *free < RESERVED);
     let shortage = free.map(|free| {
         let free = readable_size(free);
-        format!("{free} are free; etcd reserves 64 MB for the next file of its write-ahead log")
+        format!("only {free} free; etcd reserves 64 MB for its next write-ahead log file")
     });
     let summary = format!("the disk of {} is full", case.who());
     let cause = case.cause("disk-full", summary, [case.line(LogEvent::NoSpace), shortage])?;
     Some(
         cause
             .now(RemedyAction::advice(
-                "move other files off that disk, none of member/ or --wal-dir, and start etcd again",
+                "move other files off that disk (but nothing from member/ or --wal-dir), and start etcd again",
             ))
             .then(RemedyAction::advice("give etcd a disk of its own")),
     )
 }
 
 pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
-    let summary = format!("the data of {} is of a newer version than its program", case.who());
+    let summary = format!("{}'s data is from a newer etcd version than its binary", case.who());
     let cause = case.cause("data-of-newer-version", summary, [case.line(LogEvent::NewerData)])?;
     Some(cause.now(RemedyAction::advice("start the newer etcd again")).then(RemedyAction::advice(
         message!(
-            "to return to the older one, downgrade the cluster first: `{}`",
+            "to go back to the older version, downgrade the cluster first: see `{}`",
             Suggestion::local("help upgrades")
         ),
     )))
@@ -102,7 +105,7 @@ pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
 
 pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
     let summary =
-        format!("the --initial-cluster of {} differs from the members of the cluster", case.who());
+        format!("{}'s --initial-cluster does not match the cluster's member list", case.who());
     let text = &case.event(LogEvent::WrongList)?.text;
     let (_, reason) = text.rsplit_once("}: ").unwrap_or(("", "they differ"));
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
@@ -120,7 +123,7 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
         message!("start it with --initial-cluster {}", pairs.collect::<Vec<_>>().join(","))
     } else {
         message!(
-            "add it with `{}`, and start it with the variables that this prints",
+            "add it with `{}`, and start it with the variables that the command prints",
             Suggestion::on_cluster("member add")
         )
     };
@@ -128,11 +131,11 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {
-    let summary = format!("{} has ended with an error", case.who());
+    let summary = format!("{} exited with an error", case.who());
     let cause = case.cause("fatal-error", summary, [case.line(LogEvent::Fatal)])?;
     Some(
         cause.now(RemedyAction::advice(
-            "keep its files, and remove the reason that the message names",
+            "keep its files, and fix the problem described in the message",
         )),
     )
 }

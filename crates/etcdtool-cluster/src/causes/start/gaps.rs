@@ -29,27 +29,27 @@ fn of_unusable_log(log: &LogOutput) -> Option<Gap> {
     if let Some(error) = &log.read_error {
         Some(essential(
             format!("the end of {source}: {}", system_reason(error)),
-            "give the whole log: its last start counts",
+            "pass the whole log, because the diagnosis is based on its last start",
         ))
     } else if let Some(error) = &log.script_error {
         Some(essential(
             format!("etcd has logged nothing, but there is an error in {}", quote(log, error)),
-            "if a start script has failed with it, fix that error; otherwise give etcd's standard error",
+            "if that error made a startup script fail, fix it; otherwise pass etcd's standard error",
         ))
     } else if !log.has_entries {
         Some(essential(
-            format!("{source}: it has no line of etcd"),
-            "give etcd's standard error, as JSON or as the text of etcd 3.4",
+            format!("{source}: it contains no etcd log lines"),
+            "pass etcd's standard error, as JSON or in the text format of etcd 3.4",
         ))
     } else if log.is_cut {
         Some(essential(
-            format!("the messages in {source}: its lines are cut off"),
+            format!("the messages in {source}: its lines are truncated"),
             "pipe the log into this command, or save it with journalctl --no-pager",
         ))
     } else if log.is_mixed {
         Some(essential(
-            format!("all but the last start in {source}: it has lines of several members"),
-            "give a file for each member",
+            format!("all but the last start in {source}: it contains lines from several members"),
+            "pass a separate file for each member",
         ))
     } else {
         None
@@ -71,7 +71,8 @@ pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
     let mut gaps: Vec<_> = of_files(case).into_iter().chain(of_log(case)).collect();
     let is_reached = case.sources.seen.is_some_and(|it| it.members.is_ok());
     if is_reached && case.members.is_empty() {
-        let subject = format!("the cluster of {}: the endpoints belong to another one", case.who());
+        let subject =
+            format!("the cluster of {}: the endpoints belong to a different cluster", case.who());
         gaps.push(essential(subject, "set --endpoints to its cluster"));
     }
     gaps
@@ -81,26 +82,26 @@ fn of_files(case: &Case<'_>) -> Option<Gap> {
     let path = case.files?.data_dir.display();
     Some(match case.state()? {
         State::InUse => Gap {
-            subject: format!("the files in {path}: etcd runs on them"),
-            needs: "they are checked only if the member is stopped, which must not cost the quorum"
+            subject: format!("the files in {path}: etcd is using them"),
+            needs: "they can only be checked while the member is stopped; do not stop it if the cluster would lose its quorum"
                 .into(),
             is_essential: !case.works() && case.log.is_none(),
         },
         State::Unreadable(reason) => essential(
             format!("the data directory: {reason}"),
-            "run this command as the user of etcd",
+            "run this command as the user that runs etcd",
         ),
         State::Empty => essential(
-            format!("{path}: it has no data of etcd"),
+            format!("{path}: it contains no etcd data"),
             "check the path and its mount, and add --log",
         ),
         State::NoWalDir | State::NoWalFiles => essential(
             format!("{path}: it has no write-ahead log"),
-            "add --wal-dir if the member has that flag, and --log if it does not start",
+            "add --wal-dir if the member uses that flag, and --log if it does not start",
         ),
         _ if case.is_contradicted() && !case.works() => essential(
-            format!("the lost or damaged files that the log shows: those in {path} are intact"),
-            "give the log of the last start, and the directory that its --data-dir names",
+            format!("the lost or damaged files reported in the log: the files in {path} are intact"),
+            "pass the log of the last start, and the --data-dir that it used",
         ),
         _ if case.log.is_some() || case.works() => return None,
         _ => optional(
@@ -117,26 +118,30 @@ fn of_log(case: &Case<'_>) -> Option<Gap> {
     if let Some(report) = &log.ended_unit
         && !case.works()
     {
-        let subject = format!("whether {who} runs: {source} ends with {report}");
-        let needs =
-            "if that unit runs etcd, start it again; after a kill, look for a lack of memory";
+        let subject = format!("whether {who} is running: {source} ends with {report}");
+        let needs = "if that unit runs etcd, start it again; if it was killed, check whether it ran out of memory";
         Some(essential(subject, needs))
     } else if case.has(LogEvent::Stop) && case.listed.is_none() {
         Some(Gap {
-            subject: format!("whether {who} runs: {source} ends with a shutdown by a signal"),
-            needs: "start it if it does not".into(),
+            subject: format!(
+                "whether {who} is running: {source} ends with a shutdown caused by a signal"
+            ),
+            needs: "start it if it is not running".into(),
             is_essential: !case.has(LogEvent::Ready),
         })
     } else if case.works() || case.has(LogEvent::Ready) || case.is_contradicted() {
         None
     } else if case.has(LogEvent::Waits) {
-        let subject = format!("why {who} gets no answer from a majority");
-        Some(essential(subject, "add the --log of another member"))
+        let subject = format!("why {who} is not getting a response from a majority");
+        Some(essential(subject, "add another member's log with --log"))
     } else if case.has(LogEvent::Start) {
         let subject = format!("the last start of {who}: {source} ends before it succeeds or fails");
-        Some(essential(subject, "give the log again after 15 seconds, or that of the start before"))
+        Some(essential(
+            subject,
+            "try again with a fresh log in 15 seconds, or pass the log of the previous start",
+        ))
     } else {
         let subject = format!("the start of {who}: {source} begins after it");
-        Some(optional(subject, "give a longer log"))
+        Some(optional(subject, "pass a log that goes further back"))
     }
 }

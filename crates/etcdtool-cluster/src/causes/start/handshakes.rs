@@ -20,31 +20,31 @@ fn texts(fault: Fault) -> [&'static str; 4] {
     match fault {
         Fault::Expired => ["client-cert-expired", "peer-cert-expired",
             "the certificate of OTHER has expired, or is not valid yet",
-            "renew the certificate of OTHER; if its dates are right, correct the clocks"],
+            "renew the certificate of OTHER; if its dates are correct, fix the clocks"],
         Fault::Authority => ["client-cert-refused", "peer-cert-refused",
-            "the certificate of OTHER is of an authority that MEMBER does not trust",
-            "give OTHER a certificate of the authority in the --FLAGtrusted-ca-file of MEMBER, or correct that file"],
+            "the certificate of OTHER was issued by a CA that MEMBER does not trust",
+            "give OTHER a certificate from the CA in MEMBER's --FLAGtrusted-ca-file, or correct that file"],
         Fault::Usage => ["client-cert-refused", "peer-cert-refused",
-            "the certificate of OTHER lacks a key usage",
-            "issue the certificate of OTHER with clientAuth; that of a member needs serverAuth, too, and it also connects to itself"],
+            "the certificate of OTHER is missing a required key usage",
+            "reissue the certificate of OTHER with clientAuth; a member's certificate also needs serverAuth, and a member also connects to itself"],
         Fault::Name => ["client-cert-refused", "peer-cert-wrong-address",
             "the certificate of OTHER is not valid for its address or name",
-            "issue the certificate of OTHER with its address, or with a name that resolves to it"],
+            "reissue the certificate of OTHER with its address, or with a name that resolves to it"],
         Fault::Invalid => ["client-cert-refused", "peer-cert-refused",
-            "MEMBER refuses the certificate of OTHER",
-            "replace the certificate of OTHER; the message has the reason"],
+            "MEMBER rejects the certificate of OTHER",
+            "replace the certificate of OTHER; see the message for the reason"],
         Fault::Missing => ["client-cert-missing", "peer-cert-refused",
-            "OTHER sends no certificate, and MEMBER requires one",
-            "give OTHER a certificate and a key of the authority in the --FLAGtrusted-ca-file of MEMBER"],
+            "OTHER does not send a certificate, but MEMBER requires one",
+            "give OTHER a key and a certificate from the CA in MEMBER's --FLAGtrusted-ca-file"],
         Fault::Own => ["server-cert-refused", "peer-cert-refused",
-            "OTHER refuses the certificate of MEMBER",
-            "read the reason in the log of OTHER: for an unknown authority, correct the CA file there; else renew the --FLAGcert-file of MEMBER with the right names and key usage"],
+            "OTHER rejects MEMBER's certificate",
+            "look up the reason in the log of OTHER: if it is an unknown authority, correct the CA file there; otherwise renew MEMBER's --FLAGcert-file with the right names and key usage"],
         Fault::Plain => ["tls-mismatch", "tls-mismatch",
-            "one of MEMBER and OTHER uses plain HTTP, and the other one TLS",
-            "use the same scheme on both sides; the list of members keeps the peer URLs of the first start until"],
+            "MEMBER and OTHER use different schemes: one uses plain HTTP, and the other TLS",
+            "use the same scheme on both sides; the member list keeps the peer URLs from the first start until you run"],
         Fault::Protocol => ["tls-mismatch", "tls-mismatch",
-            "MEMBER and OTHER have no version of TLS or cipher suite in common",
-            "update OTHER, or change --cipher-suites and --tls-min-version of MEMBER"],
+            "MEMBER and OTHER have no TLS version or cipher suite in common",
+            "update OTHER, or change MEMBER's --cipher-suites and --tls-min-version"],
     }
 }
 
@@ -57,10 +57,10 @@ fn cause(
     let RefusedHandshake { fault, side } = refusal;
     let [of_client, of_peer, mut summary, mut remedy] = texts(fault);
     if fault == Fault::Plain && side != Side::Dialed {
-        summary = "OTHER sends plain HTTP to a TLS port of MEMBER";
+        summary = "OTHER is sending plain HTTP to a TLS port on MEMBER";
         remedy = match side {
-            Side::Client => "make OTHER use https, with the authority of MEMBER",
-            _ => "make OTHER use https; for a peer, correct the URL of MEMBER with",
+            Side::Client => "make OTHER use https and trust MEMBER's CA",
+            _ => "make OTHER use https; if it is a peer, correct MEMBER's URL with",
         };
     }
 
@@ -78,7 +78,7 @@ fn cause(
     };
 
     let count = counted(tally.count, "connection has", "connections have");
-    let evidence = [quote(case.log?, tally), format!("{count} failed in this way")];
+    let evidence = [quote(case.log?, tally), format!("{count} failed this way")];
     let cause = case.cause(id, fill(summary), evidence.map(Some))?;
     let mut remedy = Message::from(fill(remedy));
     if fault == Fault::Plain && side != Side::Client {

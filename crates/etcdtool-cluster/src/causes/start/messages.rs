@@ -14,32 +14,32 @@ const UNRESOLVED: Row = (
     LogEvent::Unresolved,
     "name-not-resolved",
     "{} cannot resolve a host name in DNS",
-    "correct the name or its DNS record; a headless service of Kubernetes needs publishNotReadyAddresses",
+    "correct the name or its DNS record; a Kubernetes headless service needs publishNotReadyAddresses",
 );
 pub(super) const NO_DESCRIPTORS: Row = (
     LogEvent::NoDescriptors,
     "too-many-files",
     "{} has too many open files or connections",
-    "raise its limit of open files (LimitNOFILE), and find the client with the most connections",
+    "raise its open file limit (LimitNOFILE), and find the client with the most connections",
 );
 pub(super) const INCOMPATIBLE: Row = (
     LogEvent::Incompatible,
     "version-mismatch",
-    "the version of {} does not fit that of another member",
-    "run the minor version of the cluster, or the next one; see",
+    "{}'s etcd version is incompatible with another member's",
+    "run the cluster's minor version, or the next one; see",
 );
 
 const INCONSISTENT: Row = (
     LogEvent::Inconsistent,
     "data-inconsistent",
-    "the keys of {} differ from those of a peer: one of the databases is damaged, and the log does not show which",
+    "{}'s keys differ from a peer's: one of the databases is damaged, and the log does not show which",
     "keep the files of all members, and compare the others with",
 );
 
 const NOT_YAML: Row = (
     LogEvent::BadFlags,
     "wrong-flags",
-    "the --config-file of {} is not in the format that etcd needs",
+    "{}'s --config-file is not in the format that etcd expects",
     "write it as YAML, with lines such as 'name: m1'; a file of ETCD_ variables belongs in EnvironmentFile= instead",
 );
 /// etcd's errors for a config file that is not YAML. They do not name a setting.
@@ -48,44 +48,44 @@ const NOT_YAML_ERRORS: [&str; 2] = ["into Go value of type embed.", "converting 
 /// Reasons for etcd to exit that are unrelated to its data.
 #[rustfmt::skip]
 const FAILURES: &[Row] = &[
-    (LogEvent::NotLaunched, "unit-failed", "systemd cannot run the etcd of {}",
-        "correct its unit: EXEC is a missing or unusable program in ExecStart, CHDIR a missing WorkingDirectory, USER or GROUP an unknown account"),
-    (LogEvent::AddressMissing, "listen-address-missing", "{} is set to listen at an address that its host does not have",
-        "correct --listen-peer-urls and --listen-client-urls, or give the host that address again"),
+    (LogEvent::NotLaunched, "unit-failed", "systemd cannot launch etcd for {}",
+        "fix its unit file: EXEC means a missing or unusable program in ExecStart, CHDIR a missing WorkingDirectory, USER or GROUP an unknown account"),
+    (LogEvent::AddressMissing, "listen-address-missing", "{} is configured to listen on an address that its host does not have",
+        "correct --listen-peer-urls and --listen-client-urls, or assign that address to the host again"),
     (LogEvent::FileMissing, "file-missing", "a file or directory that {} needs is missing",
-        "put it at the path that the message names, or correct the flag or the mount"),
+        "put it at the path shown in the message, or correct the flag or the mount"),
     (LogEvent::KeyPairUnusable, "key-pair-unusable", "a certificate or key file of {} is unusable",
-        "check that each --cert-file and its --key-file are a pair in PEM format, also those for peers"),
-    (LogEvent::BadFlags, "wrong-flags", "the flags of {} are invalid, or contradict each other",
-        "correct the setting that the message names, in the flags, the ETCD_ variables or the configuration file"),
-    (LogEvent::Platform, "unsupported-platform", "the etcd of {} does not support this processor",
-        "use a newer etcd, or set ETCD_UNSUPPORTED_ARCH as the message shows"),
-    (LogEvent::Discovery, "discovery-failed", "the discovery of the cluster has failed for {}",
-        "check --data-dir if it has run before; else check --name, and the discovery token or the SRV records"),
-    (LogEvent::DiskError, "disk-error", "the file system of {} fails, or is read-only",
-        "keep its files; check the mount, and the messages of the kernel about the disk"),
+        "check that each --cert-file and its --key-file are a matching pair in PEM format, including the peer files"),
+    (LogEvent::BadFlags, "wrong-flags", "{}'s flags are invalid or conflict with each other",
+        "correct the setting mentioned in the message; it may be in the flags, the ETCD_ variables or the configuration file"),
+    (LogEvent::Platform, "unsupported-platform", "{}'s etcd does not support this processor",
+        "use a newer etcd, or set ETCD_UNSUPPORTED_ARCH as shown in the message"),
+    (LogEvent::Discovery, "discovery-failed", "cluster discovery failed for {}",
+        "check --data-dir if it has run before; otherwise check --name, and the discovery token or the SRV records"),
+    (LogEvent::DiskError, "disk-error", "{}'s file system is failing or read-only",
+        "keep its files; check the mount, and the kernel log for messages about the disk"),
     (LogEvent::NoMemory, "out-of-memory", "{} has run out of memory",
         "raise its memory limit, or free memory on its host, and start etcd again"),
-    (LogEvent::Locked, "data-in-use", "another process has locked the files of {}",
-        "check --data-dir and --wal-dir; if the other process is a member that works, leave it running"),
-    (LogEvent::OldStore, "v2-data", "{} has keys or logged writes of API v2, which its version of etcd refuses",
-        "start the previous etcd again, and migrate the keys and the clients of API v2 before the upgrade"),
+    (LogEvent::Locked, "data-in-use", "another process has locked {}'s files",
+        "check --data-dir and --wal-dir; if the other process is a working member, leave it running"),
+    (LogEvent::OldStore, "v2-data", "{} has v2 API keys or logged v2 writes, which its etcd version rejects",
+        "start the previous etcd version again, and migrate the v2 API keys and clients before you upgrade"),
 ];
 
 /// Reasons for an unsuccessful start that are checked late, after most other rules.
 #[rustfmt::skip]
 const BLOCKERS: &[Row] = &[
-    (LogEvent::NotListed, "peer-url-changed", "the list of members has another address or name for {} than its host has now",
-        "give the host its previous address and name again, or see"),
+    (LogEvent::NotListed, "peer-url-changed", "the address or name of {} in the member list no longer matches its host",
+        "restore the host's previous address and name, or see"),
     (LogEvent::Killed, "killed", "{} was killed with SIGKILL",
-        "look for the OOM killer in the messages of the kernel, and start etcd again"),
+        "check the kernel log for the OOM killer, and start etcd again"),
 ];
 
 const JOIN: Row = (
     LogEvent::JoinUnanswered,
     "join-unanswered",
-    "{} cannot join: it does not reach any other member of its --initial-cluster",
-    "start the other members, open their peer ports, or correct their URLs; only a running cluster can be joined",
+    "{} cannot join: it cannot reach any other member in its --initial-cluster",
+    "start the other members, open their peer ports, or correct their URLs; a member can only join a running cluster",
 );
 
 pub(super) fn cause(case: &Case<'_>, &(event, id, summary, text): &Row) -> Option<Cause> {

@@ -42,7 +42,7 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
 
     for (name, failed) in transfers::unresolved(case).filter(|(_, it)| !is_quoted(it)) {
         let who = name.as_deref().unwrap_or("the member");
-        let summary = format!("the last transfer of a database snapshot to {who} failed");
+        let summary = format!("the last database snapshot transfer to {who} failed");
         notes.push(note(NoteKind::FailedRequest, summary, log, failed));
     }
     notes
@@ -51,7 +51,7 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
 fn of_incident(log: &LogOutput, Incident { name, tally }: &Incident<'_>) -> LogNote {
     let (kind, name) = match name {
         Some(name) => (NoteKind::Incident, *name),
-        None => (NoteKind::RepeatedMessage, "a message that no rule explains"),
+        None => (NoteKind::RepeatedMessage, "an unrecognized message"),
     };
     let longest = Duration::try_from_secs_f64(tally.largest).unwrap_or_default();
     let up_to =

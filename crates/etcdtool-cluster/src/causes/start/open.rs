@@ -29,10 +29,10 @@ pub(super) fn of_log(log: &LogOutput, causes: &[Cause]) -> Vec<Gap> {
     if log.is_of_earlier_start {
         gaps.push(Gap {
             subject: format!(
-                "the last start in {}: it has no result yet, and the cause is that of the start before",
+                "the last start in {}: it has no result yet, so the cause shown is from the previous start",
                 log.source
             ),
-            needs: "give the log again after 15 seconds".into(),
+            needs: "try again with a fresh log in 15 seconds".into(),
             is_essential: true,
         });
     }
@@ -45,13 +45,15 @@ pub(super) fn order(case: &Case<'_>) -> Option<Gap> {
     let log = case.log?;
     let effect = match log.order {
         Order::Certain => return None,
-        Order::FailedByTime => "only the order of time shows this failure",
-        Order::FailedByPosition => "it ends with a failure, but a later time has a good start",
-        Order::TooLong => "it has too many warnings to be sorted",
+        Order::FailedByTime => "this failure only shows up when the lines are sorted by time",
+        Order::FailedByPosition => {
+            "it ends with a failure, but a successful start has a later timestamp"
+        }
+        Order::TooLong => "it has too many warnings to sort",
     };
     Some(Gap {
-        subject: format!("the order of {}: its times go back, and {effect}", log.source),
-        needs: "name joined files one by one; if the clock was set back, give only the lines since then".into(),
+        subject: format!("the order of {}: its timestamps go backwards, and {effect}", log.source),
+        needs: "if you concatenated several files, pass them separately; if the clock was set back, pass only the lines since then".into(),
         is_essential: !case.works(),
     })
 }
@@ -64,14 +66,14 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     };
 
     let is_shown = |count| count >= MIN_WARNINGS || log.is_excerpt();
-    let measure = "run this command with --endpoints while that happens";
+    let measure = "run this command with --endpoints while the problem is happening";
     let mut gaps = Vec::new();
     if let Some(timeouts) = log.get(LogEvent::Timeout)
         && is_shown(timeouts.count)
     {
         let count = counted(timeouts.count, "timeout", "timeouts");
         gaps.push(Gap {
-            subject: format!("the reason of {count} in {}", quote(log, timeouts)),
+            subject: format!("the reason for {count} in {}", quote(log, timeouts)),
             needs: measure.into(),
             is_essential: !case.works() && (log.is_excerpt() || log.ends_with(timeouts)),
         });
@@ -83,7 +85,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     {
         let count = counted(delays.count, "short delay", "short delays");
         gaps.push(Gap {
-            subject: format!("the reason of {count} in {}", log.source),
+            subject: format!("the reason for {count} in {}", log.source),
             needs: measure.into(),
             is_essential: false,
         });
@@ -95,7 +97,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
             let host = host.unwrap_or("an unknown address");
             gaps.push(Gap {
                 subject: format!("{count}, the last from {host}, in {}", quote(log, tally)),
-                needs: "unless that is a scanner, correct the TLS settings there".into(),
+                needs: "unless that host is a port scanner, correct its TLS settings".into(),
                 is_essential: false,
             });
         }
@@ -108,13 +110,13 @@ fn floods(log: &LogOutput) -> Vec<Gap> {
     let kinds = [
         (
             LogEvent::RefusedToken,
-            "refused auth tokens",
-            "find the clients that do not log in again: a token expires, and a simple token also ends when its member restarts",
+            "rejected auth tokens",
+            "find the clients that are not logging in again: tokens expire, and simple tokens also become invalid when their member restarts",
         ),
         (
             LogEvent::SlowRequest,
             "warnings about slow requests",
-            "read those lines, and run this command with --endpoints while that happens",
+            "read those lines, and run this command with --endpoints while the problem is happening",
         ),
     ];
 
@@ -151,17 +153,13 @@ fn messages(log: &LogOutput, causes: &[Cause]) -> impl Iterator<Item = Gap> {
 
     all.into_iter().map(|(tally, is_error)| {
         let count = if is_error {
-            counted(tally.count, "error", "errors")
+            counted(tally.count, "unrecognized error", "unrecognized errors")
         } else {
-            counted(tally.count, "warning", "warnings")
+            counted(tally.count, "unrecognized warning", "unrecognized warnings")
         };
         let last = tally.time.map(|it| format!(", last on {}", time::date(it)));
         Gap {
-            subject: format!(
-                "{count} that no rule explains{}, in {}",
-                last.unwrap_or_default(),
-                quote(log, tally)
-            ),
+            subject: format!("{count}{}, in {}", last.unwrap_or_default(), quote(log, tally)),
             needs: "read the lines around that message".into(),
             is_essential: is_error,
         }
@@ -178,12 +176,12 @@ fn age(log: &LogOutput) -> Option<Gap> {
         hours => counted(hours / 24, "day", "days"),
     };
     let end = match log.precision {
-        Precision::NoYear => "has no year, and ends at least".to_owned(),
-        _ => format!("ends on {},", time::date(log.end?)),
+        Precision::NoYear => "has no year in its timestamps, but ended at least".to_owned(),
+        _ => format!("ended on {},", time::date(log.end?)),
     };
     Some(Gap {
-        subject: format!("the present state: {} {end} {age} ago", log.source),
-        needs: "give a current log, if there is one".into(),
+        subject: format!("the current state: {} {end} {age} ago", log.source),
+        needs: "pass a recent log, if there is one".into(),
         is_essential: false,
     })
 }
@@ -194,11 +192,11 @@ pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
     if problem.kind != ProblemKind::Failed {
         return None;
     }
-    let cause = Cause::new("connection-failed", None, "the connection to the cluster fails");
+    let cause = Cause::new("connection-failed", None, "the connection to the cluster failed");
     let advice = if sources.seen?.is_at_learner {
         LEARNER_HINT
     } else {
-        "correct the endpoints or the certificates that the reason names, or start the member"
+        "correct the endpoints or certificates mentioned in the error, or start the member"
     };
     Some(cause.evidence(&problem.reason).now(RemedyAction::advice(advice)))
 }

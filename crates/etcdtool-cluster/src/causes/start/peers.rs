@@ -40,7 +40,7 @@ fn certificate_fault(probes: &Tally) -> Option<(&'static str, &'static str)> {
     } else if reason.contains("valid for") || reason.contains("IP SANs") {
         ("peer-cert-wrong-address", "is not valid for its address")
     } else {
-        ("peer-cert-refused", "is refused")
+        ("peer-cert-refused", "is rejected")
     })
 }
 
@@ -55,7 +55,7 @@ fn in_dns<'a>(probes: impl IntoIterator<Item = &'a Tally>) -> &'static str {
 
 fn renew(cause: Cause) -> Cause {
     cause.now(RemedyAction::advice(
-        "replace the files of --peer-cert-file and --peer-key-file; etcd needs no restart",
+        "replace the files that --peer-cert-file and --peer-key-file point to; you do not need to restart etcd",
     ))
 }
 
@@ -73,12 +73,12 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
         };
         let ask = || {
             RemedyAction::advice(format!(
-                "run this command with the --log and the --data-dir of {name}"
+                "run this command with {name}'s --log and --data-dir"
             ))
         };
 
         if let Some(tally) = peer.events.get(&LogEvent::PeerForeign) {
-            let summary = format!("{name} has the data of another cluster than {}", case.who());
+            let summary = format!("{name} has data from a different cluster than {}", case.who());
             return Some(cause(OTHER_CLUSTER, summary, tally).now(ask()));
         }
 
@@ -91,11 +91,11 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
             )),
             None => cause(
                 UNREACHABLE,
-                format!("{} does not reach {name}{}", case.who(), in_dns([probes])),
+                format!("{} cannot reach {name}{}", case.who(), in_dns([probes])),
                 probes,
             )
             .now(RemedyAction::advice(message!(
-                "start {name} with the data that it has, or open its peer port; if it has moved, see `{}`", Suggestion::on_cluster("member update")
+                "start {name} with its existing data, or open its peer port; if it has moved, see `{}`", Suggestion::on_cluster("member update")
             )))
             .now(ask()),
         })
@@ -124,7 +124,7 @@ pub(super) fn own_certificate(case: &Case<'_>) -> Option<Cause> {
             ((EXPIRED, "has expired, or is not valid yet"), None)
         }
         None => {
-            (("peer-cert-refused", "is refused; the log of another member has the reason"), None)
+            (("peer-cert-refused", "is rejected; see another member's log for the reason"), None)
         }
     };
     let summary = format!("the peer certificate of {} {fault}", case.who());
@@ -145,8 +145,8 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
 
     let flags = flags.join(",");
     let listed = listed.join(",");
-    let urls = format!("its flags have {flags}, and the list of members has {listed}");
-    let summary = format!("the others send to an old peer URL of {}", case.who());
+    let urls = format!("its flags specify {flags}, but the member list has {listed}");
+    let summary = format!("the other members are still using {}'s old peer URL", case.who());
     let cause =
         case.cause("peer-url-changed", summary, [Some(urls), case.line(LogEvent::Waits)])?;
 
@@ -202,18 +202,18 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause(
         ALONE,
         format!(
-            "{who} has no majority: it does not reach {names}{}",
+            "{who} has no majority: it cannot reach {names}{}",
             in_dns(failed.iter().map(|(_, probes)| *probes))
         ),
         evidence,
     )?;
 
     let keep = RemedyAction::advice(format!(
-        "keep all files of {who}: it can have the only copy of the latest writes"
+        "keep all of {who}'s files: it may have the only copy of the latest writes"
     ));
     Some(match case.quorum() {
         Some(_) => cause.now(RemedyAction::advice(format!(
-            "the others run: open the network from {who} to their peer ports"
+            "the other members are running: allow connections from {who} to their peer ports"
         ))),
         None => cause
             .now(keep)

@@ -58,17 +58,17 @@ impl Case<'_> {
         self.quorum().ok_or_else(|| {
             let has_peers = self.log.is_some_and(|log| log.has(LogEvent::ForeignRequest));
             let next = if self.members.len() <= 1 && has_peers {
-                message!("{AGAIN} with --endpoints of the other members")
+                message!("{AGAIN} with --endpoints set to the other members")
             } else if self.members.len() <= 1 {
                 let mut next = message!(
-                    "{AGAIN} with --endpoints of the other members; if it is the only one, "
+                    "{AGAIN} with --endpoints set to the other members; if it is the only member, "
                 );
                 next.push(self.restart_alone());
                 next
             } else {
                 message!("start the other members, and {AGAIN}")
             };
-            Blocker::new("the others were not seen to have a quorum", next)
+            Blocker::new("could not confirm that the other members have a quorum", next)
         })
     }
 
@@ -76,7 +76,7 @@ impl Case<'_> {
     /// backup lacks the later writes.
     fn restart_alone(&self) -> Message {
         let backup = message!(
-            "`{}` restores a backup: see `{}`",
+            "restore a backup with `{}`: see `{}`",
             Suggestion::local("snapshot restore --in-place"),
             Suggestion::local("help restore")
         );
@@ -95,7 +95,7 @@ impl Case<'_> {
             recover = recover.arg("DATA_DIR");
         }
         let mut advice = message!(
-            "`{}` rebuilds it with the writes in its own files. If that fails, ",
+            "run `{}` to rebuild it with the writes in its own files. If that fails, ",
             recover.words("--in-place")
         );
         advice.push(backup);
@@ -117,7 +117,7 @@ impl Case<'_> {
             if let Some(wal_dir) = flags.and_then(|it| it.wal_dir.as_deref()) {
                 sources += &format!(" --wal-dir {}", shell_word(wal_dir));
             }
-            let next = format!("{AGAIN} on the machine of {}, with {sources}", self.who());
+            let next = format!("{AGAIN} on {}'s machine, with {sources}", self.who());
             Blocker::new(reason, next)
         };
 
@@ -135,7 +135,7 @@ impl Case<'_> {
         let used = logged.and_then(|it| it.canonicalize().ok());
         if used.is_some_and(|it| it != files.data_dir) {
             let given = files.data_dir.display();
-            return Err(elsewhere(format!("its log names another directory than {given}")));
+            return Err(elsewhere(format!("its log shows a directory other than {given}")));
         }
         if flags.is_some_and(|it| it.wal_dir.is_some()) && files.wal_dir.is_none() {
             return Err(elsewhere("its write-ahead log was not checked".to_owned()));
@@ -162,14 +162,16 @@ impl Case<'_> {
                 return Ok(());
             }
             (Deployment::Plain | Deployment::Kubeadm, Some(false)) => {
-                "without them, its flags would found an empty cluster"
+                "without them, its flags would make it bootstrap a new, empty cluster"
             }
-            _ => "it was not shown to join without them, and could found an empty cluster",
+            _ => {
+                "without them, it could bootstrap a new, empty cluster, as nothing shows that it is configured to join"
+            }
         };
         let next = if deployment.has_own_flags() {
             format!("{}, start it, and {AGAIN} with that log", self.join_flags())
         } else {
-            "configure it to join before its data is moved".to_owned()
+            "configure it to join the existing cluster before you move its data".to_owned()
         };
         Err(Blocker::new(reason, next))
     }
@@ -177,7 +179,7 @@ impl Case<'_> {
     /// Adds the advice to keep the member's files, because they may hold the only copy of the
     /// latest writes.
     pub(super) fn keep(&self, cause: Cause, blocker: Blocker) -> Cause {
-        let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
+        let keep = format!("keep all of {}'s files: {}", self.who(), blocker.reason);
         let mut cause =
             cause.now(RemedyAction::advice(keep)).now(RemedyAction::advice(blocker.next));
         if self.quorum().is_none() {
@@ -196,9 +198,9 @@ impl Case<'_> {
         let differs =
             matches!(self.files.map(|it| &it.write_verdict), Some(WriteVerdict::Differs(_)));
         let condition = if differs {
-            "only if the data of the others is the right one:"
+            "only if the other members have the correct data:"
         } else {
-            "once the others are known to have its data:"
+            "once you know that the other members have its data:"
         };
         let set_aside = Suggestion::on_cluster("member set-aside");
         let steps = if self.deployment().has_own_flags() {
@@ -252,7 +254,7 @@ impl Case<'_> {
                         .words("--peer-urls")
                         .arg(listed.peer_urls.join(",")),
                 ),
-                RemedyAction::advice(format!("while that command waits, {start}")),
+                RemedyAction::advice(format!("while that command is waiting, {start}")),
             ]),
             None => steps.extend(self.add_again(start)),
         }

@@ -22,14 +22,14 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
     let earlier = format!("an earlier start in {} had data", log.source);
     let date = start.time.map(|it| format!(" on {}", time::date(it)));
     let summary = format!(
-        "{who} has started without its data{}, as a new and empty member",
+        "{who} started without its data{}, as a new, empty member",
         date.unwrap_or_default()
     );
     let cause = case.cause(EMPTY_START, summary, [Some(line), Some(earlier)])?;
 
     if start.time.is_some_and(|it| case.sources.now - it > DAY) {
         return Some(cause.now(RemedyAction::advice(
-            "if that was intended, give only the later lines; otherwise keep all files: the old data and its backups lack the writes since then",
+            "if that was intended, pass only the later log lines; otherwise keep all files, because the old data and its backups do not have the writes made since then",
         )));
     }
     Some(
@@ -38,10 +38,10 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
                 "unless that was intended, keep clients away from {who}, and keep its new files"
             )))
             .now(RemedyAction::advice(
-                "check --data-dir, --wal-dir and their mounts: the old data can be elsewhere, and etcd can start on it again",
+                "check --data-dir, --wal-dir and their mounts: the old data may be somewhere else, and you can start etcd on it again",
             ))
             .then(RemedyAction::advice(message!(
-                "if no member has the old data, `{}` restores a backup: see `{}`",
+                "if no member has the old data, restore a backup with `{}`: see `{}`",
                 Suggestion::local("snapshot restore --in-place"),
                 Suggestion::local("help restore")
             ))),
@@ -53,32 +53,30 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn loss_beside_peers(case: &Case<'_>) -> Option<String> {
     let log = case.log.filter(|log| log.has(LogEvent::ForeignRequest) && !log.has_failed())?;
     log.empty_start()?;
-    Some(format!(
-        "{} has started without the data of an earlier start: keep clients away from it",
-        case.who()
-    ))
+    Some(format!("{} started without its earlier data: keep clients away from it", case.who()))
 }
 
 pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let who = case.who();
     let line = quote(log, log.forced_start()?);
-    let summary =
-        format!("{who} has --force-new-cluster, which removes all other members at each start");
+    let summary = format!(
+        "{who} has --force-new-cluster set, which removes all other members every time it starts"
+    );
     let cause = case.cause(FORCED_START, summary, [Some(line)])?;
     Some(
         cause
             .now(RemedyAction::advice(format!(
-                "remove --force-new-cluster or ETCD_FORCE_NEW_CLUSTER from the configuration of {who}, and restart it"
+                "remove --force-new-cluster or ETCD_FORCE_NEW_CLUSTER from {who}'s configuration, and restart it"
             )))
             .now(RemedyAction::advice(format!(
-                "keep the files of the other members: they can have writes that {who} lacks"
+                "keep the other members' files: they may have writes that {who} is missing"
             )))
             .then(RemedyAction::advice(
-                "run this command with the --log and the --data-dir of each of them, to add them again",
+                "to add them back, run this command with each member's --log and --data-dir",
             ))
             .then(RemedyAction::advice(message!(
-                "if one of them has more writes, keep clients away, and continue from that one with `{}`",
+                "if one of them has more writes, keep clients away, and rebuild the cluster from that member with `{}`",
                 Suggestion::local("member recover")
             ))),
     )
@@ -97,12 +95,12 @@ pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
         let age = log.end.zip(tally.time).map(|(end, time)| end - time);
         Gap {
             subject: format!(
-                "whether keys were lost: {} has started {how}{}, before its last start in {}",
+                "whether keys were lost: {} started {how}{}, before its last start in {}",
                 case.who(),
                 date.unwrap_or_default(),
                 log.source
             ),
-            needs: "if that was intended, give only the later lines".into(),
+            needs: "if that was intended, pass only the later log lines".into(),
             is_essential: age.is_none_or(|age| age <= DAY),
         }
     };

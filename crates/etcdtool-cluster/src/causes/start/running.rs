@@ -27,15 +27,15 @@ const ALARM_KINDS: [AlarmKind; 2] = [AlarmKind::NoSpace, AlarmKind::Corrupt];
 
 #[rustfmt::skip]
 const ALARMS: [Row; 2] = [
-    (LogEvent::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
-        "start the member if it is down, with a higher --quota-backend-bytes if need be, and see"),
-    (LogEvent::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
-        "keep all files, and run this command with the --endpoints of all members"),
+    (LogEvent::Quota, "alarm", "the database of {} has exceeded its quota: the NOSPACE alarm is blocking writes",
+        "start the member if it is down, with a higher --quota-backend-bytes if necessary, and see"),
+    (LogEvent::HashMismatch, "alarm", "{}'s log shows that the members have different data: a database is corrupt",
+        "keep all files, and run this command with all members in --endpoints"),
 ];
 
 #[rustfmt::skip]
 const WARNINGS: [Row; 2] = [
-    (LogEvent::LowSpace, "disk-full", "the disk of {} is full", "move other files off that disk, none of member/ or --wal-dir"),
+    (LogEvent::LowSpace, "disk-full", "the disk of {} is full", "move other files off that disk (but nothing from member/ or --wal-dir)"),
     NO_DESCRIPTORS,
 ];
 
@@ -44,18 +44,18 @@ const WARNINGS: [Row; 2] = [
 #[rustfmt::skip]
 const SYMPTOMS: [(Row, u64); 7] = [
     (INCOMPATIBLE, 1),
-    ((LogEvent::ForeignRequest, OTHER_CLUSTER, "{} receives requests from a member of another cluster",
-        "keep all files, and run this command with the logs of the other members"), 1),
-    ((LogEvent::RemovedPeer, "member-removed", "a member that was removed still connects to {}",
+    ((LogEvent::ForeignRequest, OTHER_CLUSTER, "{} is receiving requests from a member of another cluster",
+        "keep all files, and run this command with the other members' logs"), 1),
+    ((LogEvent::RemovedPeer, "member-removed", "a removed member is still connecting to {}",
         "stop the removed member, and run this command with its log"), 3),
-    ((LogEvent::Unresolved, "name-not-resolved", "{} cannot resolve the host name of a peer in DNS",
+    ((LogEvent::Unresolved, "name-not-resolved", "{} cannot resolve a peer's host name in DNS",
         "start that peer, or correct its DNS record"), 1),
-    ((LogEvent::Campaign, NO_QUORUM, "{} gets no votes from a majority, and has no leader",
+    ((LogEvent::Campaign, NO_QUORUM, "{} is not getting votes from a majority, and has no leader",
         "keep all files; start the other members, or open their peer ports"), 3),
-    ((LogEvent::Waits, NO_QUORUM, "{} cannot complete its start, because no majority confirms it",
+    ((LogEvent::Waits, NO_QUORUM, "{} cannot finish starting, because it gets no confirmation from a majority",
         "keep all files; start the other members, or open their peer ports"), 2),
-    ((LogEvent::QueueFull, "peer-delay", "{} drops messages to a peer: the network or that peer does not keep up",
-        "run this command with --endpoints while that happens"), 3),
+    ((LogEvent::QueueFull, "peer-delay", "{} is dropping messages to a peer: the network or that peer cannot keep up",
+        "run this command with --endpoints while the problem is happening"), 3),
 ];
 
 /// Adds the causes that can be reported together with other causes.
@@ -80,7 +80,7 @@ fn alarms(case: &Case<'_>) -> Vec<Cause> {
     let mut causes = Vec::new();
     for ((event, id, summary, remedy), kind) in ALARMS.into_iter().zip(ALARM_KINDS) {
         let files = case.files.filter(|it| it.alarms.contains(&kind));
-        let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));
+        let stored = files.map(|it| format!("the alarm is stored in {}", it.data_dir.display()));
         let summary = summary.replace("{}", case.who());
         if let Some(cause) = case.cause(id, summary, [case.line(event), stored]) {
             causes.push(cause.now(messages::remedy(event, remedy)));
@@ -150,28 +150,27 @@ fn delays(case: &Case<'_>, delays: &Tally) -> Option<String> {
 fn defragmentation(case: &Case<'_>) -> Option<Cause> {
     let evidence = delays(case, case.event(LogEvent::Blocked)?)? + ", during a defragmentation";
     let summary =
-        format!("{} has served no requests while it defragmented its database", case.who());
+        format!("{} did not serve requests while it was defragmenting its database", case.who());
     let cause = case.cause("defragmentation", summary, [Some(evidence)])?;
-    Some(
-        cause.now(RemedyAction::advice(
-            "defragment when there is little load, one member at a time",
-        )),
-    )
+    Some(cause.now(RemedyAction::advice("defragment when the load is low, one member at a time")))
 }
 
 fn slow_disk(case: &Case<'_>) -> Option<Cause> {
     let evidence = [
         delays(case, case.event(LogEvent::Delay)?)?,
-        "the log does not show which; a slow leader also leaves these lines".to_owned(),
+        "the log does not show which of the two; a slow leader can also cause these lines"
+            .to_owned(),
     ];
-    let summary = format!("{} is slow: its disk or its CPU does not keep up", case.who());
+    let summary = format!("{} is slow: its disk or its CPU cannot keep up", case.who());
     let cause = case.cause("disk-slow", summary, evidence.map(Some))?;
     Some(
         cause
             .now(RemedyAction::advice(
-                "run this command with --endpoints while it is slow: that measures the disks and the CPUs",
+                "run this command with --endpoints while it is slow, to measure the disks and CPUs",
             ))
-            .then(RemedyAction::advice("if its syncs are slow, give etcd a faster disk, or one of its own")),
+            .then(RemedyAction::advice(
+                "if its syncs are slow, give etcd a faster disk, or one of its own",
+            )),
     )
 }
 
@@ -185,20 +184,20 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
     }
     let no_memory = log.restarts.no_memory.as_ref();
     let (how, remedy) = if no_memory.is_some() {
-        ("killed for lack of memory", "raise its memory limit")
+        ("killed for running out of memory", "raise its memory limit")
     } else if signals * 2 > count {
         ("stopped by a signal", find_sender(case))
     } else {
         (
             "killed",
-            "look for the OOM killer in the messages of the kernel, and raise its memory limit if that is the reason",
+            "check the kernel log for the OOM killer, and raise the member's memory limit if that is the reason",
         )
     };
     let starts = format!(
-        "{}: {count} runs have ended within minutes of each other, {signals} of them with a logged signal",
+        "{}: {count} runs ended within minutes of each other, {signals} of them with a logged signal",
         log.source
     );
-    let summary = format!("{} is started and {how} again and again", case.who());
+    let summary = format!("{} keeps restarting after being {how}", case.who());
     let evidence = [Some(starts), no_memory.map(|it| quote(log, it))];
     let cause = case.cause("restart-loop", summary, evidence)?;
     Some(cause.now(RemedyAction::advice(remedy)))
@@ -214,7 +213,7 @@ fn stopped(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let summary = format!(
-        "{} was stopped by a signal soon after its start, and not by an error of its own",
+        "{} was stopped by a signal soon after it started, not by an error of its own",
         case.who()
     );
     let cause = case.cause("stopped-by-signal", summary, [case.line(LogEvent::Stop)])?;
@@ -223,8 +222,8 @@ fn stopped(case: &Case<'_>) -> Option<Cause> {
 
 fn find_sender(case: &Case<'_>) -> &'static str {
     if case.log.is_some_and(|it| it.is_of_pod) {
-        "read the events of the pod: the kubelet restarts it if a probe fails, or if containerd has another cgroup driver (SystemdCgroup)"
+        "check the pod's events: the kubelet restarts it if a probe fails, or if containerd uses a different cgroup driver (SystemdCgroup)"
     } else {
-        "find the sender in the log of its supervisor: a timeout of systemd, or the kubelet after a failed probe or with a wrong cgroup driver"
+        "check its supervisor's log to see what sent the signal: systemd after a timeout, or the kubelet after a failed probe or with the wrong cgroup driver"
     }
 }

@@ -19,10 +19,10 @@ pub(super) fn opens_database(case: &Case<'_>) -> Option<Cause> {
     Some(
         case.cause("slow-start", summary, [Some(line), lock])?
             .now(RemedyAction::advice(format!(
-                "wait while the process of {who} runs: each new start begins again"
+                "keep waiting as long as {who}'s process is running: after a restart, it would have to start over"
             )))
             .now(RemedyAction::advice(
-                "check that no second etcd runs on the same directory, since that holds the lock",
+                "check that no other etcd is running on the same directory, because it would hold the lock",
             ))
             .then(RemedyAction::advice(
                 "allow more time in its startup probe or service, and defragment it or give it a faster disk",

@@ -63,7 +63,7 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
     let size = humanize::bytes(reads.largest as i64);
     let evidence = [
         Some(format!(
-            "{}: {count} slow reads of {keys} with up to {size}{}",
+            "{}: {count} slow reads of {keys}, returning up to {size}{}",
             log.source,
             until(reads)
         )),
@@ -72,7 +72,7 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
 
     let cause = case.cause(
         "large-ranges",
-        format!("a client reads {keys} from {} again and again", case.who()),
+        format!("a client keeps reading {keys} from {}", case.who()),
         evidence,
     )?;
     Some(
@@ -98,7 +98,7 @@ fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
     )?;
     Some(
         cause
-            .now(RemedyAction::advice("find out what else used the disk at that time"))
+            .now(RemedyAction::advice("find out what else was using the disk at that time"))
             .then(RemedyAction::advice("give etcd a disk of its own")),
     )
 }
@@ -160,7 +160,7 @@ fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
     let count = requests.count;
     let address = &requests.text;
     Some(format!(
-        "{source}: most slow {method} requests came from {host}: {count}, the last from {address}"
+        "{source}: most slow {method} requests came from {host} ({count} in total, the last from {address})"
     ))
 }
 

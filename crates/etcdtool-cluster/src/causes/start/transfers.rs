@@ -82,17 +82,16 @@ pub(super) fn unresolved<'a>(
 
 fn cause(name: Option<&str>, log: &LogOutput, failed: &Tally) -> Cause {
     let who = name.unwrap_or("the member");
-    let summary =
-        format!("{who} cannot catch up: each transfer of a database snapshot to it fails");
+    let summary = format!("{who} cannot catch up: every database snapshot transfer to it fails");
     let count = counted(failed.count, "transfer has", "transfers have");
     Cause::new(ID, name, summary)
         .evidence(format!("{}: {count} failed in a row", log.source))
         .evidence(quote(log, failed))
         .now(RemedyAction::advice(format!(
-            "keep all files, because a new member would need the same transfer; check the disk of {who}, and the network from the leader to its peer port: bandwidth, packet loss, and timeouts of proxies"
+            "keep all files, because a new member would need the same transfer; check {who}'s disk, and the network from the leader to its peer port: bandwidth, packet loss, and proxy timeouts"
         )))
         .then(RemedyAction::advice(message!(
-            "a smaller database needs less time to arrive: see `{}`",
+            "a smaller database takes less time to transfer: see `{}`",
             Suggestion::on_cluster("space")
         )))
 }

@@ -27,7 +27,7 @@ const LIVE: &[(&str, &[&str], &str)] = &[
     ("defragmentation",           &["defragmentation m3"],   "wait until"),
     ("compaction",                &["compaction m1"],        "wait until"),
     ("disk-hangs",                &["disk-hangs m3"],        "stop m3"),
-    ("disk-stalled",              &["disk-stalled m3"],      "find what used the disk"),
+    ("disk-stalled",              &["disk-stalled m3"],      "find out what"),
     ("disk-slow-leader",          &["disk-slow m1"],         "move-leader"),
     ("disk-slow-follower",        &["disk-slow m3"],         "send clients to the other members"),
     ("disk-slow-under-load",      &["disk-slow m1"],         "move-leader"),

@@ -109,7 +109,7 @@ fn data_directory_shows_the_deployment() {
         log.replace("127.0.0.1", "etcd-2.etcd-headless.default.svc")
     };
     for (directory, expected) in [
-        ("/none/rancher/k3s/server/db/etcd-tmp", "stop the service k3s"),
+        ("/none/rancher/k3s/server/db/etcd-tmp", "stop the k3s service"),
         ("/none/rancher/rke2/server/db/etcd", "rke2-killall.sh"),
         ("/none/bitnami/etcd/data", "volume claim"),
     ] {
@@ -147,7 +147,7 @@ fn steps_are_general_without_evidence_of_a_deployment() {
         assert_eq!(steps(service, old, new), general, "{service} {new}");
     }
     let k3s = steps("k3s", DATA_DIR, "/none/server/db/etcd");
-    assert!(k3s.contains("stop the service k3s"), "{k3s}");
+    assert!(k3s.contains("stop the k3s service"), "{k3s}");
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn log_of_another_member_costs_no_data() {
     // dated before.
     let earlier = recorded_log("wal-torn").replace("\"ts\":\"2", "\"ts\":\"1");
     for (start, expected) in
-        [(own.replace("m3", "m2"), "has lines of several members"), (earlier, "it has another ID")]
+        [(own.replace("m3", "m2"), "several members"), (earlier, "different ID")]
     {
         let found = diagnose(&(start + &own), None);
         assert_keeps_data(&found);

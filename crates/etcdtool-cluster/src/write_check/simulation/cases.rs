@@ -41,8 +41,10 @@ fn judge_compacted(files: &Files, later: &[Action<'static>]) -> String {
     }
 }
 
-const NO_MATCH: &str = "the cluster has none of its newest writes, or has overwritten them";
-const B_IS_UNDONE: &str = "its last write of the key b was undone, or never reached the cluster";
+const NO_MATCH: &str =
+    "the cluster has none of the member's newest writes, or has overwritten them";
+const B_IS_UNDONE: &str =
+    "the member's last write to key b was undone, or never reached the cluster";
 
 #[test]
 fn verdict_is_unknown_without_a_matching_put() {
@@ -119,7 +121,7 @@ fn heartbeats_do_not_push_a_lost_write_out_of_the_tail() {
         let WriteVerdict::Differs(reason) = write_verdict else {
             panic!("{write_verdict:?}");
         };
-        assert_eq!(reason, "the cluster lacks its last write of the key b");
+        assert_eq!(reason, "the cluster is missing the member's last write to key b");
     }
 }
 

@@ -15,14 +15,13 @@ const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
 
 /// What a missing leader shows if the voters could not be counted, as after a failed login. The
 /// other members may still accept writes.
-pub(crate) const UNCOUNTED: &str =
-    "the member that responded has no working leader, so it is cut off or the quorum is lost";
+pub(crate) const UNCOUNTED: &str = "the member that responded has no working leader, so either it is cut off or the cluster has lost its quorum";
 
 /// The first step after [`UNCOUNTED`].
 pub(crate) fn ask_others() -> Message {
     let status = Suggestion::on_cluster("endpoint status");
     message!(
-        "ask the other members: with all of them in --endpoints, `{}` shows which are up",
+        "check the other members: run `{}` with all of them in --endpoints to see which are up",
         status
     )
 }
@@ -46,7 +45,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     if !seen.other_clusters.is_empty() {
         // This is critical, because clients may read from and write to any of the clusters.
         let message = format!(
-            "the endpoints belong to several clusters, and that of {} was not checked",
+            "the endpoints belong to several clusters, and the cluster at {} was not checked",
             seen.other_clusters.join(", ")
         );
         findings.push(
@@ -60,7 +59,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     }));
     findings.extend(seen.undecided.iter().map(|[first, other]| {
         let message =
-            format!("{first} and {other} have the same IDs, and were not shown to be one server");
+            format!("{first} and {other} have the same IDs, but could not be confirmed to be the same server");
         Finding::new(Level::Note, Check::Members, message)
             .command(Suggestion::on_cluster("health --deep"))
     }));
@@ -76,7 +75,7 @@ pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Findin
     let members = seen.members.as_ref().ok()?;
     if seen.is_kine || seen.proxy.is_some() {
         let server = if seen.is_kine { "kine" } else { "the gRPC proxy" };
-        let message = format!("--members cannot be checked, because {server} lists no voters");
+        let message = format!("--members cannot be checked, because {server} does not list voters");
         return Some(Finding::new(Level::Unknown, Check::Quorum, message));
     }
 
@@ -115,7 +114,7 @@ fn unlisted(problem: &Problem, seen: &Observation) -> Finding {
 
 fn recovery_advice() -> Message {
     message!(
-        "if the others are lost for good, `{}` continues from a survivor: see `{}`",
+        "if the others are permanently lost, rebuild the cluster from a surviving member with `{}`: see `{}`",
         Suggestion::local("member recover"),
         Suggestion::local("help lost-majority")
     )
@@ -138,7 +137,7 @@ fn through_proxy(proxy: &str, members: &[Member], seen: &Observation) -> [Findin
                 ProblemKind::Refused => Level::Unknown,
                 _ => Level::Critical,
             };
-            let message = format!("a read through the proxy has failed: {}", problem.reason);
+            let message = format!("a read through the proxy failed: {}", problem.reason);
             with_log_in(Finding::new(level, Check::Quorum, message), problem, seen)
         }
     };
@@ -177,11 +176,12 @@ fn quorum(members: &[Member], seen: &Observation) -> Finding {
         };
 
         let message = if untried > 0 {
-            format!("{respond}, and {untried} could not be asked")
+            format!("{respond}, and {untried} could not be checked")
         } else if all == 2 {
-            format!("{respond}, 0 more may fail: add a third member")
+            format!("{respond}, but the cluster cannot tolerate a failure: add a third member")
         } else if unknown == 0 && quorum.holds() {
-            format!("{respond}, {} more may fail", fault_tolerance(members))
+            let failures = counted(fault_tolerance(members), "more failure", "more failures");
+            format!("{respond}; the cluster can tolerate {failures}")
         } else {
             format!("{respond}, and the cluster has a quorum")
         };
@@ -201,11 +201,12 @@ fn quorum(members: &[Member], seen: &Observation) -> Finding {
         }
         Some(problem) if up >= needed => {
             let reason = &problem.reason;
-            let message = format!("{respond}, but the cluster confirms no request: {reason}");
+            let message =
+                format!("{respond}, but the cluster is not completing requests: {reason}");
             Finding::new(Level::Critical, Check::Quorum, message)
         }
         _ => {
-            let message = format!("the cluster has no quorum: {respond}, and {needed} are needed");
+            let message = format!("the cluster has no quorum: {respond}, but it needs {needed}");
             Finding::new(Level::Critical, Check::Quorum, message).advice(recovery_advice())
         }
     }
@@ -217,13 +218,13 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
     let is_refusal = |problem: &Problem| problem.kind == ProblemKind::Refused;
     let (seconds, level, message) = match &member.read_seconds {
         Ok(seconds) => {
-            let message = format!("needs {} for a read", readable(*seconds));
+            let message = format!("takes {} to serve a read", readable(*seconds));
             (*seconds, READ.severity(member.own_time(*seconds)).into(), message)
         }
         // Learners never serve linearizable reads.
         Err(problem) if is_refusal(problem) || !member.is_up() || member.is_learner => return None,
         Err(problem) => {
-            let message = format!("does not serve reads: {}", problem.reason);
+            let message = format!("is not serving reads: {}", problem.reason);
             (f64::INFINITY, Level::Warn, message)
         }
     };
@@ -243,7 +244,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
         }
         Ok(_) => None,
         Err(problem) if member.is_untried() => Some(
-            finding(&format!("was not asked: {}", problem.reason))
+            finding(&format!("was not contacted: {}", problem.reason))
                 .command(Suggestion::on_cluster("ping --cluster")),
         ),
         Err(problem) if member.is_unreached() => {
@@ -255,12 +256,12 @@ fn problem_of(member: &Member) -> Option<Finding> {
             Some(Finding::of(member, Level::Unknown, Check::Members, message))
         }
         Err(problem) if !member.is_up() => {
-            let finding = finding(&format!("does not respond: {}", problem.reason));
+            let finding = finding(&format!("is not responding: {}", problem.reason));
             Some(finding.command(Suggestion::on_cluster("diagnose")))
         }
         Err(problem) => {
             let message =
-                format!("does not return its status, which most checks need: {}", problem.reason);
+                format!("did not return its status, which most checks need: {}", problem.reason);
             Some(Finding::of(member, Level::Unknown, Check::Status, message))
         }
     }
@@ -270,7 +271,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
 fn leader(members: &[Member]) -> Option<Finding> {
     let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
     if statuses().next().is_none() {
-        let message = "the leader is unknown, since no member has returned its status";
+        let message = "the leader is unknown, because no member returned its status";
         Some(Finding::new(Level::Unknown, Check::Leader, message))
     } else if statuses().all(|status| status.leader.is_none()) {
         let finding = Finding::new(Level::Critical, Check::Leader, "the cluster has no leader");
@@ -285,9 +286,9 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     let metrics = || members.iter().filter_map(|it| it.metrics.as_ref().ok());
     let recent = metrics().filter_map(|it| it.recent_leader_changes).fold(0.0, f64::max);
     if recent > 0.0 {
-        let changes = counted(recent as u64, "change", "changes");
+        let changes = counted(recent as u64, "leader change", "leader changes");
         let within = seen.sample_seconds;
-        let message = format!("{changes} of the leader within {within:.0} s");
+        let message = format!("{changes} within {within:.0} s");
         return Finding::new(Level::Warn, Check::Leader, message)
             .command(Suggestion::on_cluster("endpoint status --cluster"));
     }
@@ -301,8 +302,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     if let Some((changes, started)) = most
         && changes >= too_many_changes(members)
     {
-        let changes = counted(changes as u64, "change", "changes");
-        let message = format!("{changes} of the leader");
+        let message = counted(changes as u64, "leader change", "leader changes");
         let finding = Finding::new(Level::Warn, Check::Leader, message).since(Some(started as i64));
         return finding.command(Suggestion::on_cluster("endpoint status --cluster"));
     }
@@ -310,9 +310,9 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     let leader = super::replication::leader(members);
     let message = match leader {
         Some((member, status)) => {
-            format!("{} leads in term {}", member.shown_name(), status.raft_term)
+            format!("{} is the leader in term {}", member.shown_name(), status.raft_term)
         }
-        None => "the leader is not among the members that respond".to_owned(),
+        None => "the leader is not among the responding members".to_owned(),
     };
     Finding::new(Level::Ok, Check::Leader, message)
 }

@@ -20,7 +20,7 @@ fn judge(Backups { directory, newest }: &Backups, now: i64, max_age: Duration) -
     let finding = match newest {
         None => finding(Level::Warn, "there is no good backup of this cluster"),
         Some(time) if now.saturating_sub(*time) as f64 > max_age.as_secs_f64() => {
-            finding(Level::Warn, "there is no new backup").since(Some(*time))
+            finding(Level::Warn, "there has been no new backup").since(Some(*time))
         }
         Some(_) => {
             finding(Level::Ok, &format!("the newest backup is less than {} old", in_words(max_age)))

@@ -56,8 +56,8 @@ pub fn load(file: &Path) -> Result<Observation> {
         return Err(Error::usage(message));
     }
     if head.format_version > FORMAT_VERSION {
-        let message = format!("{shown} was written by a later version of etcdtool");
-        return Err(Error::usage(message).hint("use that version or a later one"));
+        let message = format!("{shown} was written by a newer version of etcdtool");
+        return Err(Error::usage(message).hint("use that version or a newer one"));
     }
     let mut content: Content =
         serde_json::from_str(&text).map_err(|error| refused("is damaged", error))?;

@@ -32,7 +32,7 @@ pub(super) fn check(seen: &Observation, limit: Option<Duration>) -> Vec<Finding>
         let reason = &certificate.end.as_ref().err()?.reason;
         if certificate.lacks_tls {
             let message = format!("{} is missing: {reason}", certificate.name);
-            let advice = "a member that restarts cannot rejoin: turn TLS on at this port, or change the peer URL back to http://";
+            let advice = "a member that restarts will not be able to rejoin: enable TLS on this port, or change the peer URL back to http://";
             return Some(Finding::new(Level::Warn, Check::Certificates, message).advice(advice.into()));
         }
         let message = format!("{} was not checked: {reason}", certificate.name);

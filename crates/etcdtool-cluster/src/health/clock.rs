@@ -34,15 +34,13 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
     if least - most > MAX_CLOCK_DIFFERENCE {
         let ahead = ahead.shown_name();
         let behind = behind.shown_name();
-        let message = format!(
-            "the clock of {ahead} is at least {:.0} s ahead of the clock of {behind}",
-            least - most
-        );
+        let message =
+            format!("{ahead}'s clock is at least {:.0} s ahead of {behind}'s", least - most);
         return Some(Finding::new(Level::Warn, Check::Clock, message));
     }
     let (_, highest) = upper_bounds().max_by(by_bound)?;
     let (_, lowest) = lower_bounds().min_by(by_bound)?;
     let limit = highest - lowest;
-    let message = format!("the clocks of the members differ by less than {limit:.1} s");
+    let message = format!("the members' clocks differ by less than {limit:.1} s");
     Some(Finding::new(Level::Ok, Check::Clock, message))
 }

@@ -183,7 +183,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         let compared = limit.limit(data(&survey, connector)).await;
         seen.data = Some(
             compared
-                .unwrap_or_else(|| Data::Unknown("a member does not serve reads yet".to_owned())),
+                .unwrap_or_else(|| Data::Unknown("a member is not serving reads yet".to_owned())),
         );
     } else {
         seen.undecided = undecided(&survey, connector);
@@ -458,7 +458,7 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
     match (verdict, unreached.chain(hashes.missing()).next()) {
         (HashVerdict::Differ, _) => Data::Differs,
         (HashVerdict::Equal, None) => Data::Equal,
-        _ if is_refused => Data::Unknown("only a user with the role root may hash it".to_owned()),
+        _ if is_refused => Data::Unknown("hashing it requires the root role".to_owned()),
         (HashVerdict::NotComparable, _) | (_, None) => Data::Unknown(verdict.words().to_owned()),
         (_, Some(missing)) => {
             Data::Unknown(format!("{}: {missing}", HashVerdict::NoAnswer.words()))

@@ -29,7 +29,7 @@ pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item 
     authorities.iter().filter_map(|certificate| {
         let subject = printable(certificate.contents.as_ref().ok()?.subject.as_bytes());
         Some(CertificateEnd {
-            name: format!("the certificate of the authority {subject}"),
+            name: format!("the CA certificate {subject}"),
             end: Ok(end_of(certificate)?),
             start: start_of(certificate),
             flaws: Vec::new(),
@@ -63,7 +63,7 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
             None => (unchecked("it cannot be read"), authorities),
         },
         Ok(None) if lacks_tls => (unchecked("it answers without TLS"), [].as_slice()),
-        Ok(None) => (unchecked("no certificate is presented"), [].as_slice()),
+        Ok(None) => (unchecked("it did not present a certificate"), [].as_slice()),
         Err(error) => (unchecked(&error.reason()), [].as_slice()),
     };
     let own = presented.as_ref().ok().and_then(|chain| chain.first());
@@ -82,11 +82,14 @@ fn flaws(certificate: &Certificate, member: &PbMember) -> Vec<String> {
     };
 
     if !contents.is_for_clients {
-        flaws.push("lacks the usage clientAuth".to_owned());
+        flaws.push("does not have the clientAuth key usage".to_owned());
     }
     for url in member.peer_ur_ls.iter().filter(|url| url.starts_with("https://")) {
         if Endpoint::parse(url, true).is_ok_and(|it| !contents.lists_host(it.server_name())) {
-            flaws.push(format!("lacks the host of its peer URL {}", printable(url.as_bytes())));
+            flaws.push(format!(
+                "does not include the host of its peer URL {}",
+                printable(url.as_bytes())
+            ));
         }
     }
     flaws

@@ -16,9 +16,9 @@ use crate::thresholds::Severity;
 pub(crate) fn login_advice(reason: &str, seen: &Observation) -> &'static str {
     match identify(reason) {
         Some(ServerError::WrongPassword | ServerError::NoPassword) => {
-            "check the user name and the password"
+            "check the user name and password"
         }
-        Some(ServerError::PermissionDenied) => "log in as a user with the role root",
+        Some(ServerError::PermissionDenied) => "log in as a user with the root role",
         Some(ServerError::NoUser) if seen.has_client_certificate => {
             "log in with --user, or run etcd with --client-cert-auth, so that it takes the user from the client certificate"
         }
@@ -233,7 +233,7 @@ mod tests {
         let seen = Observation::new(Ok(Vec::new()), Duration::ZERO);
         assert_eq!(login_advice("user name is empty", &seen), "log in with --user");
         let denial = "permission denied: 'ci' may not do this";
-        assert!(login_advice(denial, &seen).ends_with("role root"));
+        assert!(login_advice(denial, &seen).contains("root"));
     }
 
     #[test]

@@ -13,7 +13,7 @@ use super::timing::Latency;
 use crate::thresholds::READ;
 use crate::{Id, Presence};
 
-const MISSING: &str = "kine lacks this feature";
+const MISSING: &str = "kine does not support this feature";
 
 pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Observation {
     let connection = connector.connection_within(connector.fresh_deadline());
@@ -56,12 +56,12 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let reads = members.iter().map(|kine| match &kine.read_seconds {
         Ok(seconds) => {
-            let message = format!("needs {} for a read of its database", readable(*seconds));
+            let message = format!("takes {} to read from its database", readable(*seconds));
             let level = READ.severity(kine.own_time(*seconds)).into();
             Finding::of(kine, level, Check::Reads, message)
         }
         Err(problem) => {
-            let message = format!("does not serve reads: {}", problem.reason);
+            let message = format!("is not serving reads: {}", problem.reason);
             Finding::of(kine, Level::Critical, Check::Reads, message)
         }
     });

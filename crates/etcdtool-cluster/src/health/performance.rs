@@ -23,7 +23,7 @@ fn percentiles(round_trip: Threshold) -> [Percentile; 3] {
     [
         Percentile {
             check: Check::Disk,
-            purpose: "to sync its log to the disk",
+            purpose: "to sync its log to disk",
             value: |activity| activity.wal_fsync_p99,
             threshold: WAL_FSYNC,
         },
@@ -53,7 +53,7 @@ pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
             && member.is_up()
             && seen.proxy.is_none()
         {
-            let message = format!("returns no metrics: {}", problem.reason);
+            let message = format!("did not return metrics: {}", problem.reason);
             findings.push(Finding::of(member, Level::Unknown, Check::Metrics, message));
         }
     }
@@ -111,7 +111,7 @@ impl Percentile {
     fn judge(&self, member: &Member, value: f64) -> Finding {
         let time = readable(value);
         let purpose = self.purpose;
-        let message = format!("needs {time} {purpose} (99th percentile)");
+        let message = format!("takes {time} {purpose} (99th percentile)");
         let level = self.threshold.severity(value).into();
         Finding::of(member, level, self.check, message).command(Suggestion::on_cluster("diagnose"))
     }
@@ -128,7 +128,7 @@ fn proposals((member, activity): (&Member, &Activity)) -> Option<(f64, Finding)>
 fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, Finding)> {
     let all = activity.requests_per_second? * seconds;
     let failed = activity.failed_requests_per_second? * seconds;
-    let mut message = format!("has failed {failed:.0} of {all:.0} requests");
+    let mut message = format!("failed {failed:.0} of {all:.0} requests");
     if let Some(call) = &member.metrics.as_ref().ok()?.most_failed {
         message += &format!(", most often {} with {}", call.method, call.code);
     }

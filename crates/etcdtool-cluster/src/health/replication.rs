@@ -38,7 +38,7 @@ fn lags(members: &[Member]) -> Vec<Finding> {
         let entries = counted(lag, "log entry", "log entries");
         let message = match lag {
             0 => "has applied all log entries".to_owned(),
-            _ if member.id == leading.id => format!("leads, but has not applied {entries}"),
+            _ if member.id == leading.id => format!("is the leader, but has not applied {entries}"),
             _ => format!("is {entries} behind the leader"),
         };
         let level = RAFT_LAG.severity(lag as f64).into();
@@ -63,7 +63,7 @@ fn different_revisions(members: &[Member]) -> Option<Finding> {
             let explained = index.abs_diff(*other_index).saturating_add(MAX_UNEXPLAINED_REVISIONS);
             if revision.abs_diff(*other_revision) > explained {
                 let message = format!(
-                    "{name} is at revision {revision}, but {other} at {other_revision}, so they were restored differently"
+                    "{name} is at revision {revision}, but {other} is at {other_revision}, so they were restored differently"
                 );
                 let advice =
                     "restore all members from one snapshot, with the same program and flags";
@@ -86,7 +86,7 @@ fn data(data: &Data, members: &[Member]) -> Finding {
         Data::Differs => finding(Level::Critical, "the members have different data")
             .command(Suggestion::on_cluster("endpoint hashkv --compare --cluster")),
         Data::Unknown(reason) => {
-            let message = format!("the data of the members was not compared: {reason}");
+            let message = format!("the members' data was not compared: {reason}");
             finding(Level::Unknown, &message)
                 .command(Suggestion::on_cluster("endpoint hashkv --compare --cluster"))
         }

@@ -61,7 +61,7 @@ impl Scrape<'_> {
                 .filter_map(|result| result.as_ref().err())
                 .map(|error| format!("; {}", error.reason()))
                 .collect();
-            Err(Problem::failed(format!("no --metrics-url has them{errors}")))
+            Err(Problem::failed(format!("no --metrics-url serves this member's metrics{errors}")))
         };
 
         members.iter().map(of_member).collect()

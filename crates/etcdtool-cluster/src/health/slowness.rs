@@ -99,7 +99,7 @@ impl Compared<'_> {
             let own = readable(own);
             let others = readable(others);
             let message = format!(
-                "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
+                "is short of CPU: its responses are typically delayed by {own}, compared with at most {others} for the others"
             );
             return Some(self.outlier(Check::Cpu, &message, CPU));
         }
@@ -107,7 +107,7 @@ impl Compared<'_> {
             return None;
         }
         let own = readable(CPU(self.member)?);
-        let message = format!("leads, and typically delays its responses by {own}");
+        let message = format!("is the leader, and its responses are typically delayed by {own}");
         Some(Finding::of(self.member, Level::Ok, Check::Cpu, message))
     }
 
@@ -122,9 +122,9 @@ impl Compared<'_> {
 
     fn compare_disk(&self) -> Option<Finding> {
         let (sync, stands_out) = self.slow_syncs()?;
-        let message = format!("needs {} on average to sync its log to the disk", readable(sync));
+        let message = format!("takes {} on average to sync its log to disk", readable(sync));
         let finding = if stands_out && let Some(slowest) = self.slowest_sync_of_others() {
-            let message = format!("{message}, the others {} at most", readable(slowest));
+            let message = format!("{message}, while the others take at most {}", readable(slowest));
             self.outlier(Check::Disk, &message, DISK)
         } else {
             Finding::of(self.member, Level::Note, Check::Disk, message)
@@ -148,7 +148,7 @@ impl Compared<'_> {
             // Halve the time, because a read may also wait for an earlier read's round trip.
             Level::from(limit.severity(own / 2.0 - (own - time))).max(Level::Note)
         };
-        let message = format!("needs about {} for a round trip to {partner}", readable(time));
+        let message = format!("takes about {} for a round trip to {partner}", readable(time));
         let finding = Finding::of(self.member, level, Check::Network, message);
         (time >= limit.warning).then(|| finding.command(Suggestion::on_cluster("diagnose")))
     }
@@ -177,7 +177,7 @@ impl Compared<'_> {
         let fastest = self.others(measure).min_by(|one, other| one.1.total_cmp(&other.1));
         match fastest {
             Some((fastest, _)) if self.leads() => {
-                let message = format!("leads, but {message}");
+                let message = format!("is the leader, but {message}");
                 let finding = Finding::of(self.member, Level::Warn, check, message);
                 finding.command(Suggestion::on_cluster("move-leader").arg(fastest.shown_name()))
             }
@@ -193,7 +193,7 @@ fn very_slow_disk(member: &Member, limit: Threshold) -> Option<Finding> {
     if limit.severity(floor) == Severity::Normal {
         return None;
     }
-    let message = format!("needs more than {} for most syncs of its log", readable(floor));
+    let message = format!("usually takes more than {} to sync its log", readable(floor));
     let finding = Finding::of(member, Level::Warn, Check::Disk, message);
     Some(finding.command(Suggestion::on_cluster("diagnose")))
 }

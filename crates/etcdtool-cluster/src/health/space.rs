@@ -65,21 +65,21 @@ fn alarms<'a>(member: &'a Member, seen: &'a Observation) -> impl Iterator<Item =
         let (effect, command) = match alarm {
             // A member that does not respond may be full, but it raises its own alarm then.
             AlarmKind::NoSpace if has_room(member) && all.iter().all(|it| it.status.is_err() || has_room(it)) => (
-                ": its quota has room again, but the cluster accepts no writes until the alarm is disarmed",
+                ": it is below its quota again, but the cluster rejects writes until the alarm is disarmed",
                 "alarm disarm --type nospace",
             ),
             AlarmKind::NoSpace if member.reported_quota().is_none() => (
-                ": the cluster accepts no more writes; 'alarm disarm' is enough if its quota was raised, which is unknown",
+                ": the cluster is rejecting writes; its quota is unknown, but if it was raised, 'alarm disarm' is enough",
                 "space reclaim",
             ),
             AlarmKind::NoSpace => (
-                ": its quota is used up, and the cluster accepts no more writes",
+                ": its quota is used up, and the cluster is rejecting writes",
                 "space reclaim",
             ),
             AlarmKind::Corrupt => return member_corruption(member, seen),
             AlarmKind::Other(_) => ("", "alarm list"),
         };
-        let message = format!("has raised the alarm {alarm}{effect}");
+        let message = format!("has raised the {alarm} alarm{effect}");
         Finding::of(member, Level::Critical, Check::Alarms, message)
             .command(Suggestion::on_cluster(command))
     })
@@ -90,7 +90,7 @@ fn alarms<'a>(member: &'a Member, seen: &'a Observation) -> impl Iterator<Item =
 fn member_corruption(member: &Member, seen: &Observation) -> Finding {
     let corruption = seen.corruption();
     let name = member.shown_name();
-    let raised = format!("the alarm CORRUPT is raised for {name}");
+    let raised = format!("the CORRUPT alarm is raised for {name}");
     let standing = corruption.standing(member.id);
     let has_hash = corruption.voters.iter().any(|it| it.id == member.id && it.hash.is_some());
 
@@ -112,7 +112,7 @@ fn member_corruption(member: &Member, seen: &Observation) -> Finding {
 
 fn corruption_finding(message: String) -> Finding {
     Finding::new(Level::Critical, Check::Alarms, message)
-        .advice(message!("`{}` has the steps", Suggestion::local("help troubleshooting")))
+        .advice(message!("see `{}` for the steps", Suggestion::local("help troubleshooting")))
         .command(compare_members())
 }
 
@@ -135,12 +135,12 @@ fn stray_alarm(Alarm { member, kind }: &Alarm, seen: &Observation) -> Finding {
     }
     if seen.proxy.is_some() {
         let message =
-            format!("{member} has raised the alarm {kind}: the cluster accepts no more writes");
+            format!("{member} has raised the {kind} alarm: the cluster is rejecting writes");
         return Finding::new(Level::Critical, Check::Alarms, message)
             .command(Suggestion::on_cluster("alarm list"));
     }
     let message = format!(
-        "the alarm {kind} of {member}, which is not a member, is left: the cluster accepts no more writes"
+        "a {kind} alarm is left over from {member}, which is not a member: the cluster is rejecting writes"
     );
     let command = Suggestion::on_cluster("alarm disarm --member").arg(member);
     let command = command.words("--type").arg(kind.name().to_lowercase());
@@ -157,7 +157,7 @@ fn stray_corruption(member: Id, seen: &Observation) -> Finding {
         _ => format!("{member}, which is not a member"),
     };
     let mut message = format!(
-        "the alarm CORRUPT is raised for {subject}: compare the members' data, and disarm the alarm only if all members agree"
+        "the CORRUPT alarm is raised for {subject}: compare the members' data, and disarm the alarm only if all members agree"
     );
     if let Some(result) = seen.corruption().describe_majority() {
         message += &format!("; {result}");
@@ -193,7 +193,7 @@ fn size(
     );
     if let Some(seconds) = full_in {
         let time = readable(seconds.round());
-        message += &format!(", and the rest lasts {time} at the current rate of writes");
+        message += &format!(", and will run out in {time} at the current write rate");
     }
     let finding = Finding::of(member, level, Check::Space, message);
     let command = if unused(status) > MAX_UNUSED { "defrag --cluster" } else { "space" };
@@ -212,7 +212,7 @@ fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)>
         Level::Warn
     };
     let message = format!(
-        "could free {:.0}% of its database file of {}",
+        "could free {:.0}% of its {} database file",
         unused * 100.0,
         readable_size(status.db_size)
     );

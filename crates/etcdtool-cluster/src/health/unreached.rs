@@ -12,7 +12,7 @@ pub(super) fn mark_disconnected(members: &mut [Member]) {
     for (member, is_connected) in members.iter_mut().zip(are_connected) {
         if member.presence == Presence::Unknown && is_connected == Some(false) {
             member.presence = Presence::Down;
-            member.status = Err(Problem::failed("no member that responds is connected to it"));
+            member.status = Err(Problem::failed("no responding member is connected to it"));
         }
     }
 }

@@ -33,14 +33,14 @@ const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
     (
         &[[3, 5, 33], [3, 6, 14], [3, 7, 1]],
         Level::Warn,
-        "can send events of keys to a watch whose user may not read them",
+        "can send watch events for keys that the user is not allowed to read",
     ),
     // etcdserver/txn/txn.go, `mkGteRange`: an explicitly empty `range_end` meant all later keys,
     // but the permission was checked only for the first.
     (
         &[[3, 5, 37], [3, 6, 18]],
         Level::Note,
-        "can return keys that the user may not read for a request with an empty range end",
+        "can return keys that the user is not allowed to read if a request has an empty range end",
     ),
     // storage/backend/backend.go, `defrag`: the directory was not synced after the rename.
     (
@@ -85,7 +85,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     if findings.is_empty()
         && let Some(version) = members.keys().next()
     {
-        let message = format!("etcd {version} has no known fault as of {KNOWN_UNTIL}");
+        let message = format!("etcd {version} has no known faults as of {KNOWN_UNTIL}");
         findings.push(Finding::new(Level::Ok, Check::Versions, message));
     }
     findings
@@ -118,7 +118,7 @@ pub fn known_fault(version: &str) -> Option<(Level, String)> {
         return None;
     };
     if [major, minor] < OLDEST_SUPPORTED {
-        return Some((Level::Warn, format!("etcd {version} gets no fixes any more")));
+        return Some((Level::Warn, format!("etcd {version} no longer receives fixes")));
     }
     let (_, level, fault) = FAULTS.iter().find(|(fixes, ..)| !has_fix(version, fixes))?;
     let fixed = FAULTS
@@ -128,7 +128,7 @@ pub fn known_fault(version: &str) -> Option<(Level, String)> {
         .max()?;
     let fixed = fixed.map(|number| number.to_string()).join(".");
     let message = format!(
-        "etcd {version} {fault}; {fixed} has the fix, and no known fault as of {KNOWN_UNTIL}"
+        "etcd {version} {fault}; {fixed} has the fix, and has no known faults as of {KNOWN_UNTIL}"
     );
     Some((*level, message))
 }
@@ -148,7 +148,7 @@ mod tests {
     #[test]
     fn worst_known_fault_of_a_version_is_found() {
         for (version, expected) in [
-            ("3.4.40", Some("gets no fixes")),
+            ("3.4.40", Some("no longer")),
             ("3.5.0", Some("crashes")),
             ("3.5.3", Some("defragmented")),
             ("3.5.27", Some("stale")),

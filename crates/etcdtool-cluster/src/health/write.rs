@@ -39,14 +39,15 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 
     let finding = match seen.writes.get(1) {
         Some(WriteAttempt { member: other, failure: None }) => {
-            let message = format!("{member} has not confirmed a write, but {other} has: {reason}");
+            let message = format!("{member} did not confirm a write, but {other} did: {reason}");
             let finding = Finding::new(Level::Warn, Check::Requests, message);
             Finding { member: Some(member.clone()), ..finding }
         }
         // This is a finding of the quorum, so that `--exclude` cannot hide it.
         other => {
             let other = other.map(|it| format!(" or {}", it.member)).unwrap_or_default();
-            let message = format!("the cluster confirms no write at {member}{other}: {reason}");
+            let message =
+                format!("the cluster did not confirm a write through {member}{other}: {reason}");
             Finding::new(Level::Critical, Check::Quorum, message)
         }
     };

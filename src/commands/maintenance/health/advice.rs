@@ -49,13 +49,13 @@ pub(super) fn warn_of_hidden_voters(seen: &Observation, findings: &[Finding], cx
     let risk = match health::blind_spot(seen) {
         None => return,
         Some(BlindSpot::Proxy) => {
-            "a failed voter can go unnoticed, because the gRPC proxy hides the members"
+            "a failed voter may go unnoticed, because the gRPC proxy hides the members"
         }
         Some(BlindSpot::NoMetrics) => {
-            "a failed voter can go unnoticed, because no member's metrics were read: set --metrics-url to their address"
+            "a failed voter may go unnoticed, because no member's metrics were read: set --metrics-url to the members' metrics address"
         }
         Some(BlindSpot::OnlyConnections) => {
-            "a frozen voter can go unnoticed, because its connections stay open: run this check on every member's machine"
+            "a frozen voter may go unnoticed, because its connections stay open: run this check on every member's machine"
         }
     };
     cx.reporter().warn(&format!("with --exclude members, {risk}"));

@@ -47,9 +47,9 @@ Examples:
   etcdtool health --save bundle.json   # then elsewhere: --from bundle.json
   etcdtool health --live --endpoints 127.0.0.1:2379
 
-The first line is the verdict: healthy, degraded, unhealthy or unknown. A line follows for each
-finding. Exit code 0 if the cluster is healthy, 6 if not, 7 if it refuses the login. The verdict
-is unknown if the quorum, a whole member, or the --deep check could not be measured.
+The first line is the verdict: healthy, degraded, unhealthy or unknown. Each finding follows on
+its own line. Exits with 0 if the cluster is healthy, 6 if not, 7 if it refuses the login. The
+verdict is unknown if the quorum, a whole member, or the --deep check could not be measured.
 `etcdtool diagnose` finds the cause of a slow cluster.";
 
 /// The pause between two measurements with --wait.
@@ -62,17 +62,17 @@ pub struct HealthArgs {
     /// Exit with code 6 for findings of this level or worse
     #[arg(long, value_name = "LEVEL", default_value = "warn")]
     fail_on: FailOn,
-    /// Show the findings of CHECK, but leave them out of the verdict
+    /// Show the findings of CHECK, but ignore them in the verdict
     ///
-    /// Separate several checks by commas. `etcdtool help monitoring` describes them. The quorum
+    /// Separate several checks with commas. `etcdtool help monitoring` describes them. The quorum
     /// cannot be excluded.
     #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = excludable_check(), hide_possible_values = true)]
     exclude: Vec<String>,
-    /// Warn of CHECK at LIMIT, as in space=60%
+    /// Set CHECK's warning limit, such as space=60%
     ///
-    /// The checks are space (60% of the quota, or 60%:80% to move the critical limit, too),
-    /// certificates (7d before the expiry), network (300ms for a round trip between members) and
-    /// backups (8d since the newest one). Separate several limits by commas.
+    /// The checks are space (60% of the quota, or 60%:80% to also set the critical limit),
+    /// certificates (7d before they expire), network (300ms for a round trip between members) and
+    /// backups (8d since the newest one). Separate several limits with commas.
     #[arg(long, value_name = "CHECK=LIMIT", value_delimiter = ',', value_parser = Limit::parse, conflicts_with_all = ["live", "ready"])]
     threshold: Vec<Limit>,
     /// Fail unless the cluster has exactly N voting members
@@ -81,13 +81,13 @@ pub struct HealthArgs {
     /// count.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..))]
     members: Option<u8>,
-    /// Meaning of the exit codes
+    /// Which exit codes to use
     #[arg(long, value_name = "CODES", default_value = "etcdtool")]
     exit_codes: ExitCodes,
     /// Wait until the cluster is healthy, for at most DURATION if given
     #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
     wait: Option<Option<Duration>>,
-    /// Time between two samples of the metrics; 0 for no rates and percentiles
+    /// Time between the two metrics samples; 0 skips rates and percentiles
     #[arg(long, value_name = "DURATION", default_value = "2s", value_parser = not_negative)]
     sample: Duration,
     #[command(flatten)]
@@ -98,17 +98,17 @@ pub struct HealthArgs {
     /// Also check the age of the newest backup in DIR, made by 'backup create'
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::AnyPath)]
     backups: Option<Address>,
-    /// Save the measurements to FILE, without keys, values and secrets
+    /// Save the measurements to FILE, without keys, values or secrets
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
     #[command(flatten)]
     overwrite: OverwriteOptions,
-    /// Check the measurements in FILE, not a cluster
+    /// Check the measurements in FILE instead of a cluster
     #[arg(long, value_name = "FILE", conflicts_with_all = ["wait", "sample", "metrics_url", "deep", "backups", "save"])]
     from: Option<PathBuf>,
     /// Check only that one member responds, for a liveness probe
     ///
-    /// It also passes without a quorum, and while the member defragments its database. The latter
+    /// The probe passes even without a quorum, or while the member is defragmenting. The latter
     /// needs the member's metrics, so add --metrics-url if the endpoint does not serve them.
     #[arg(long, conflicts_with_all = ["ready", "fail_on", "exclude", "members", "exit_codes", "wait", "sample", "deep", "backups", "save", "from"])]
     live: bool,
@@ -119,7 +119,7 @@ pub struct HealthArgs {
     peer_url: Option<String>,
     /// Check only that one member serves requests, for a readiness probe
     ///
-    /// The member must serve linearizable reads, and the alarm CORRUPT must not be raised.
+    /// The member must serve linearizable reads, and the CORRUPT alarm must not be raised.
     #[arg(long, conflicts_with_all = ["fail_on", "exclude", "members", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     ready: bool,
 }
@@ -134,7 +134,7 @@ enum FailOn {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum ExitCodes {
-    /// 0 healthy, 7 a refused login, 6 anything else
+    /// 0 healthy, 7 login refused, 6 anything else
     Etcdtool,
     /// 0 healthy, 1 degraded, 2 unhealthy or down, 3 unknown or any error, for monitoring plugins
     Nagios,

@@ -20,7 +20,7 @@ pub(super) enum Probe {
     Ready,
 }
 
-const CORRUPT: &str = "the alarm CORRUPT is raised";
+const CORRUPT: &str = "the CORRUPT alarm is raised";
 const DEFRAGMENTING: &str = "the member is defragmenting";
 
 /// The evidence for a good result, or the reason for a bad one.
@@ -36,7 +36,8 @@ pub(super) async fn run(
     printer.refuse_formats("the output of a probe")?;
     let endpoints = cx.settings().connection.endpoints.len();
     if endpoints != 1 {
-        let message = format!("a probe is for one member, but there are {endpoints} endpoints");
+        let message =
+            format!("a probe checks a single member, but there are {endpoints} endpoints");
         return Err(Error::usage(message).hint("set --endpoints to the member"));
     }
     let peer = peer_port(peer_url, cx)?;
@@ -91,7 +92,8 @@ fn metrics_port(urls: &[Endpoint], cx: &Context) -> Result<Option<Connection>> {
         [_] => Ok(Some(cx.connector().connection_to(urls, cx.connector().deadline()))),
         _ => {
             let count = urls.len();
-            let message = format!("a probe is for one member, but there are {count} metrics URLs");
+            let message =
+                format!("a probe checks a single member, but there are {count} metrics URLs");
             Err(Error::usage(message).hint("set --metrics-url to the member's own URL"))
         }
     }
@@ -109,7 +111,7 @@ async fn live(
         sleep((connection.command_timeout() / 3).min(connection.dial_timeout() / 2)).await;
         match peer {
             Some(peer) if connection.endpoint().is_none() && peer.is_running().await => {
-                "the member responds at its peer port only"
+                "the member responds only on its peer port"
             }
             _ => {
                 metrics.unwrap_or(connection).defragmentation().await;

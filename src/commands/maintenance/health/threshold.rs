@@ -6,7 +6,7 @@ use etcdtool_cluster::thresholds::{Limits, QUOTA_USED_PERCENT, Threshold};
 
 use crate::settings::options::positive;
 
-const EXPECTED: &str = "expected CHECK=LIMIT for one of four checks, as in space=60%, certificates=7d, network=300ms or backups=8d";
+const EXPECTED: &str = "expected CHECK=LIMIT for one of four checks, such as space=60%, certificates=7d, network=300ms or backups=8d";
 const MINUTE: Duration = Duration::from_mins(1);
 
 /// One value of `--threshold`.
@@ -56,7 +56,7 @@ fn space(text: &str) -> Result<Threshold, String> {
     };
     if warning > critical {
         return Err(format!(
-            "the warning would come after the critical limit of {critical}%: write the warning first and the critical limit second, as in space=90%:95%"
+            "the warning limit is above the critical limit of {critical}%: put the warning limit first and the critical limit second, for example space=90%:95%"
         ));
     }
     Ok(Threshold { warning, critical })

@@ -27,16 +27,16 @@ Examples:
   etcdtool ping -c 10 -i 500ms -o plain | grep linearizable_read
   etcdtool ping -o json | jq '.endpoints[].tls.chain[0].days_left'
 
-The steps are: the tunnel of --via, name lookup, connect, TLS, HTTP/2, log-in,
-status of the member, a serializable read, which the member serves alone, and a
-linearizable read, which needs a majority. Certificates are shown even if they
-are not accepted. Exit code 6 if a step failed or the endpoints belong to
-different clusters; 3 if no endpoint could be reached, 7 if authentication
-failed at all of them.";
+The steps are: the --via tunnel, name lookup, connect, TLS, HTTP/2, login,
+member status, a serializable read (which the member serves on its own), and a
+linearizable read (which needs a majority). Certificates are shown even if they
+are rejected. Exits with 6 if a step failed or the endpoints belong to
+different clusters, 3 if no endpoint could be reached, and 7 if authentication
+failed on all of them.";
 
 /// Test the connection to each endpoint step by step
 ///
-/// On a terminal, the table has the steps only for endpoints that fail, or with -v or -o wide.
+/// On a terminal, steps are shown only for endpoints that fail, unless you pass -v or -o wide.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PingArgs {
@@ -49,7 +49,7 @@ pub struct PingArgs {
     /// Ping N times, then print each endpoint's timings on stderr
     #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub count: Option<u32>,
-    /// Pause between two rounds
+    /// Pause between rounds
     #[arg(short, long, value_name = "DURATION", default_value = "1s", value_parser = positive,
         requires = "count")]
     interval: Duration,
@@ -66,7 +66,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         }
         printer.print(&pinged)?;
         if pinged.is_brief && pinged.is_well() {
-            cx.reporter().status("no step has failed; -v shows the steps and their details");
+            cx.reporter().status("no steps failed; -v shows the steps and their details");
         }
         warn(&pinged, cx);
         return outcome(failure(&pinged));

@@ -43,7 +43,7 @@ fn leader_is_a_warning_only_if_it_takes_four_times_as_long_as_the_others() {
         assert_eq!(worst(&cluster, Check::Disk).level, expected, "{others}");
     }
     let very_slow = worst(&with_syncs([&[450, 450], FAST, FAST]), Check::Disk);
-    assert!(very_slow.message.starts_with("m1 leads, but needs 450ms"), "{very_slow:?}");
+    assert!(very_slow.message.starts_with("m1 is the leader, but takes 450ms"), "{very_slow:?}");
 }
 
 #[test]

@@ -111,7 +111,7 @@ impl<'a> CertificateView<'a> {
             details.push(format!("for {}", contents.names.join(", ")));
         }
         details.push(if contents.issuer == contents.subject {
-            "signed by itself".to_owned()
+            "self-signed".to_owned()
         } else {
             format!("signed by {}", contents.issuer)
         });

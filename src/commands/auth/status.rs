@@ -55,6 +55,11 @@ impl Output for AuthStatusOutput {
         writeln!(out, "AuthRevision: {}", self.auth_revision)
     }
 
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let state = if self.enabled { "enabled" } else { "disabled" };
+        writeln!(out, "Authentication is {state} (auth revision {})", self.auth_revision)
+    }
+
     fn table(&self) -> Table {
         table!(
             "AUTHENTICATION" => if self.enabled { "enabled" } else { "disabled" },

@@ -131,7 +131,7 @@ pub async fn resolve(
     for name in terminating.values() {
         conflicts
             .warnings
-            .push(format!("{name} is still being deleted: kubectl fails until it is gone"));
+            .push(format!("{name} is still being deleted: kubectl will fail until it is gone"));
         conflicts.commands.push(format!("kubectl wait --for delete {name} --timeout 10m"));
     }
 
@@ -161,7 +161,7 @@ impl Conflicts {
     /// must not lead to a command that overwrites.
     pub fn unknown(objects: &mut [Planned]) -> Self {
         objects.iter_mut().for_each(|object| object.exists = false);
-        let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
+        let note = "could not check for existing objects: kubectl will not overwrite them, but may report errors for them";
         Self { is_unknown: true, notes: vec![note.to_owned()], ..Self::default() }
     }
 
@@ -198,7 +198,7 @@ impl Conflicts {
         for key in missing {
             let name = arguments(&ObjectName::of_key(key));
             self.warnings.push(format!(
-                "{name} is needed, and is missing or being deleted: restore it, too"
+                "{name} is needed, but is missing or being deleted: restore it as well"
             ));
         }
 
@@ -234,7 +234,7 @@ impl Conflicts {
             if let Some(field) = object.manifest.immutable_difference(&current) {
                 self.is_immutable = true;
                 self.warnings.push(format!(
-                    "{name} exists with another {field}: it comes back only after the current one is deleted"
+                    "{name} already exists with a different {field}: to restore it, you must delete the current one first"
                 ));
                 let volume = match text(&current, "/kind") {
                     "PersistentVolume" => text(&current, "/metadata/name"),
@@ -285,8 +285,9 @@ impl Conflicts {
         let doomed = Box::pin(ending_claims(cluster, &deleted)).await?;
         for claim in &doomed {
             let name = arguments(&ObjectName::of_key(claim));
-            self.warnings
-                .push(format!("{name} ends with its owner: a restored owner does not keep it"));
+            self.warnings.push(format!(
+                "{name} will be deleted with its owner: restoring the owner does not prevent that"
+            ));
         }
 
         let mut keys: BTreeSet<_> = objects
@@ -310,9 +311,9 @@ impl Conflicts {
             }
             if let Some(policy) = volume.content.as_ref().ok().and_then(destructive_policy) {
                 let danger = if ending.is_released {
-                    "its PVC is gone: its data may be destroyed already"
+                    "its PVC is gone, so its data may already have been destroyed"
                 } else {
-                    "the end of the deletion destroys its data, which is still intact"
+                    "its data is still intact but will be destroyed when the deletion completes"
                 };
                 self.warnings.push(format!(
                     "the PV {name} has the reclaim policy {policy}, and {danger}; set Retain first"
@@ -331,7 +332,7 @@ impl Conflicts {
                     ));
                 }
                 None if has_claim && is_terminating(volume) => self.warnings.push(format!(
-                    "the PV {name} is being deleted, and ends with its PVC: restore pv/{name}, too"
+                    "the PV {name} is being deleted and will disappear with its PVC: restore pv/{name} as well"
                 )),
                 _ => {}
             }
@@ -347,7 +348,7 @@ impl Conflicts {
         for Planned { manifest, .. } in objects {
             if let Some(node) = manifest.node().filter(|it| !nodes.contains(*it)) {
                 self.warnings.push(format!(
-                    "{} is pinned to the node {node}, which the cluster lacks: change spec.nodeName",
+                    "{} is pinned to the node {node}, which is not in the cluster: change spec.nodeName",
                     arguments(&manifest.name())
                 ));
             }
@@ -427,7 +428,7 @@ impl Conflicts {
                 }
                 Volume::Missing => {
                     self.warnings.push(format!(
-                        "{start} no longer exists; {empty}. If its disk still exists, restore pv/{volume}, too"
+                        "{start} no longer exists; {empty}. If its disk still exists, restore pv/{volume} as well"
                     ));
                     self.missing_volumes.insert(volume.to_owned());
                     manifest.release_volume();

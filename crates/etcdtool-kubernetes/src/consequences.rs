@@ -41,7 +41,7 @@ impl Conflicts {
             let command = policy_command(name, "Retain");
             if !self.commands.contains(&command) {
                 self.warnings.push(format!(
-                    "after this restore, the disk of the PV {name} is in danger: {reason}; set Retain first"
+                    "after this restore, the disk of the PV {name} will be in danger: {reason}; set Retain first"
                 ));
                 commands.push(command);
             }
@@ -60,7 +60,7 @@ impl Conflicts {
             {
                 let name = arguments(name);
                 self.warnings.push(format!(
-                    "the next command undoes the last restart of {name}. If that restart has brought its pods back after a cancelled deletion, repeat it afterwards: kubectl rollout restart {name}"
+                    "the next command undoes the last restart of {name}. If that restart brought its pods back after a cancelled deletion, repeat it afterwards: kubectl rollout restart {name}"
                 ));
             }
         }

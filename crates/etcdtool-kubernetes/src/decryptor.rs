@@ -29,7 +29,7 @@ impl Decryptor {
                 "use --encryption-config to specify the file with the API server's keys"
             }
             Self::Plugin => {
-                "only the API server can decrypt values of a KMS plugin, so read existing objects with kubectl"
+                "only the API server can decrypt values that a KMS plugin encrypted, so read existing objects with kubectl"
             }
         }
     }

@@ -169,7 +169,7 @@ pub(crate) fn deletion_warnings(deleted: &EarlierDeletions, flag: &str) -> Vec<S
     for (index, deletion) in deleted.latest_first().into_iter().enumerate() {
         let name = arguments(&deletion.name);
         let source = match deletion.last_revision {
-            Some(revision) => format!("{flag} {revision} has it"),
+            Some(revision) => format!("{flag} {revision} includes it"),
             None => "use an earlier snapshot".to_owned(),
         };
         if index < count {
@@ -186,7 +186,7 @@ pub(crate) fn deletion_warnings(deleted: &EarlierDeletions, flag: &str) -> Vec<S
     let outdated: Vec<_> = deleted.changed_after(revision).map(|name| arguments(&name)).collect();
     if count > 0 && !outdated.is_empty() {
         warnings.push(format!(
-            "{flag} {revision} lacks later changes to {}: to keep them, restore each missing object by name with its own {flag}",
+            "{flag} {revision} does not include later changes to {}: to keep them, restore each missing object by name with its own {flag}",
             listed(&outdated)
         ));
     }

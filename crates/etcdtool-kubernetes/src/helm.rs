@@ -33,9 +33,9 @@ pub fn release_warning(objects: &[Planned]) -> Option<String> {
 
     let names = Vec::from_iter(releases.iter().map(|(_, name)| *name)).join(", ");
     let outside =
-        if has_namespace { "in other namespaces" } else { "of other kinds, names or labels" };
+        if has_namespace { "in other namespaces" } else { "with other kinds, names or labels" };
     let mut warning = format!(
-        "after `helm uninstall` of {names}, this selection can lack the release's cluster-wide objects, and those {outside}: `helm get manifest` lists them, and you can restore them by name"
+        "after `helm uninstall` of {names}, this selection may be missing the release's cluster-wide objects and its objects {outside}: `helm get manifest` lists them, and you can restore them by name"
     );
     for (namespace, name) in releases.difference(&records) {
         let namespace = shell_word(namespace);

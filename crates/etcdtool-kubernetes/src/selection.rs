@@ -118,9 +118,9 @@ impl Selection {
 
         let selected = self.words.iter().map(|(kind, name)| {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {
-                let message = format!("there is no kind '{kind}' below {}", reader.prefix());
+                let message = format!("there is no kind '{kind}' under {}", reader.prefix());
                 return Err(Error::new(Kind::NotFound, message).hint(if kind == "all" {
-                    "name the kinds, as in deploy,svc,cm; 'kube get' and 'kube log' select every kind by default".into()
+                    "list the kinds, for example deploy,svc,cm; 'kube get' and 'kube log' select every kind by default".into()
                 } else {
                     message!(
                         "run `{}` to list custom kinds, or use --etcd-prefix to select another prefix",

@@ -113,13 +113,13 @@ pub(super) fn destructive_policy(volume: &Value) -> Option<&str> {
 pub(super) fn fate_of_disk(name: &str, volume: Option<&Value>) -> String {
     let fate = match volume.map(destructive_policy) {
         Some(Some(policy)) => {
-            format!("had the reclaim policy {policy}, so its data is probably destroyed")
+            format!("had the reclaim policy {policy}, so its data has probably been destroyed")
         }
-        Some(None) => "had the reclaim policy Retain, so its disk can still exist".to_owned(),
-        None => "had an unknown reclaim policy, so its disk may be destroyed".to_owned(),
+        Some(None) => "had the reclaim policy Retain, so its disk may still exist".to_owned(),
+        None => "had an unknown reclaim policy, so its disk may have been destroyed".to_owned(),
     };
     format!(
-        "the volume {name} is gone, and {fate}: check the storage. A manifest brings no data back, also if the claim shows Bound"
+        "the volume {name} is gone; it {fate}: check your storage system. A manifest does not restore data, even if the claim shows Bound"
     )
 }
 

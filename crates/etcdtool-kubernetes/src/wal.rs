@@ -20,7 +20,7 @@ use crate::{ObjectRange, ObjectReader, Selected, StoredObject};
 
 fn find_entry_hint() -> Message {
     message!(
-        "`{}` with --from, --wal and -o table shows the entries; --until-index selects one, and --at a time",
+        "`{}` with --from, --wal and -o table shows the entries; select one with --until-index, or a time with --at",
         Suggestion::local("kube log")
     )
 }
@@ -83,9 +83,12 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
     match later.first() {
         Some(&(index, time)) => {
             let next = describe(index, time);
-            reporter.status(&format!("state of {chosen}; the next known time is {next}"));
+            reporter
+                .status(&format!("reading the state at {chosen}; the next known time is {next}"));
         }
-        None => reporter.warn_always(&format!("the last time in the write-ahead log is {chosen}")),
+        None => {
+            reporter.warn_always(&format!("the last timestamp in the write-ahead log is {chosen}"))
+        }
     }
     Ok(*index)
 }
@@ -107,7 +110,7 @@ pub fn before_deletion(
     let named = match &part.named {
         Some(named) if part.range.is_single => named,
         _ => {
-            let message = "without the name of an object, --wal needs --until-index or --at";
+            let message = "--wal needs --until-index or --at unless you specify an object by name";
             return Err(Error::usage(message).hint(find_entry_hint()));
         }
     };
@@ -129,7 +132,7 @@ pub fn before_deletion(
 
     start.map(|start| start.saturating_sub(1)).ok_or_else(|| {
         let message =
-            format!("the write-ahead log has no deletion of the {named} below {}", reader.prefix());
+            format!("the write-ahead log has no deletion of the {named} under {}", reader.prefix());
         Error::new(Kind::NotFound, message).hint(find_entry_hint())
     })
 }

@@ -10,7 +10,8 @@ use crate::message::float;
 const MAX_DEPTH: usize = 128;
 
 pub(crate) fn decode(bytes: &[u8]) -> Result<Value, Error> {
-    value(&mut Decoder::new(bytes), MAX_DEPTH).map_err(|_| Error::Damaged("it has invalid CBOR"))
+    value(&mut Decoder::new(bytes), MAX_DEPTH)
+        .map_err(|_| Error::Damaged("it contains invalid CBOR"))
 }
 
 fn value(input: &mut Decoder<'_>, depth: usize) -> Result<Value, minicbor::decode::Error> {

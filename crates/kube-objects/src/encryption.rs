@@ -95,19 +95,23 @@ pub(crate) struct Key {
 
 impl Key {
     pub(crate) fn from_config(provider: &'static str, key: &Value) -> Result<Self, String> {
-        let name = name_in(key).ok_or_else(|| format!("a key of {provider} has no name"))?;
+        let name = name_in(key).ok_or_else(|| format!("one of the {provider} keys has no name"))?;
         let secret = key.get("secret").and_then(Value::as_str);
         let secret = secret.ok_or_else(|| format!("the key {name} has no secret"))?;
         // Strip the line breaks of a YAML block scalar, because Go's decoder skips them too.
         let secret = secret.replace(['\r', '\n'], "");
         let secret = base64_simd::STANDARD.decode_to_vec(secret);
-        let secret = secret.map_err(|_| format!("the secret of the key {name} is not base64"))?;
+        let secret =
+            secret.map_err(|_| format!("the secret of the key {name} is not valid base64"))?;
         let is_valid = match provider {
             "secretbox" => secret.len() == 32,
             _ => [16, 24, 32].contains(&secret.len()),
         };
         if !is_valid {
-            return Err(format!("the secret of the key {name} has {} bytes", secret.len()));
+            return Err(format!(
+                "the secret of the key {name} has an invalid length of {} bytes",
+                secret.len()
+            ));
         }
         Ok(Self { provider, name, secret: secret.into() })
     }
@@ -295,7 +299,7 @@ mod tests {
             assert_eq!(keys.decrypt(b"/a", envelope).unwrap(), b"{}");
             // The key of etcd is authenticated, too.
             let wrong = keys.decrypt(b"/b", envelope).unwrap_err();
-            assert!(wrong.to_string().contains("is another one"));
+            assert!(wrong.to_string().contains("or the value is damaged"));
         }
         check::<Aes128>(16);
         check::<Aes192>(24);

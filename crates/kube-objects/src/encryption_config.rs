@@ -59,7 +59,7 @@ impl EncryptionKeys {
         if !KINDS.contains(&kind.unwrap_or_default()) {
             return Err("its kind is not EncryptionConfiguration".to_owned());
         }
-        let entries = list(config, "resources").ok_or("it has no list 'resources'")?;
+        let entries = list(config, "resources").ok_or("it has no 'resources' list")?;
         entries.iter().map(Entry::from_config).collect::<Result<_, _>>().map(Self)
     }
 
@@ -85,7 +85,7 @@ impl EncryptionKeys {
         match decrypt(self.all(), etcd_key, envelope) {
             Ok(Some(value)) => Ok(value),
             Err(Unreadable::WrongKey) => Err(Error::Decryption(format!(
-                "the {} key {} of the configuration is another one, or the value is damaged",
+                "either the {} key {} in the configuration is the wrong key, or the value is damaged",
                 envelope.provider, envelope.key
             ))),
             _ => Err(envelope.into()),
@@ -213,7 +213,7 @@ impl Entry {
     fn from_config(entry: &Value) -> Result<Self, String> {
         let listed = list(entry, "providers");
         let mut providers = Vec::new();
-        for provider in listed.ok_or("an item of 'resources' has no list 'providers'")? {
+        for provider in listed.ok_or("an entry in 'resources' has no 'providers' list")? {
             let settings = |name| provider.get(name).filter(|it| !it.is_null());
             if settings("identity").is_some() {
                 providers.push(Provider::Identity);
@@ -222,7 +222,7 @@ impl Entry {
                 let version = kms.get("apiVersion").and_then(Value::as_str);
                 providers.push(Provider::Kms {
                     version: version.unwrap_or("v1").to_owned(),
-                    name: name_in(kms).ok_or("the provider kms has no name")?,
+                    name: name_in(kms).ok_or("the kms provider has no name")?,
                 });
             }
             for name in PROVIDERS {
@@ -230,7 +230,7 @@ impl Entry {
                     continue;
                 };
                 let keys = list(settings, "keys");
-                for key in keys.ok_or_else(|| format!("the provider {name} has no keys"))? {
+                for key in keys.ok_or_else(|| format!("the {name} provider has no keys"))? {
                     providers.push(Provider::Key(Key::from_config(name, key)?));
                 }
             }

@@ -48,7 +48,7 @@ impl Condition {
         let is_name = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
         if label.is_empty() || !label.chars().all(is_name) {
             return Err(format!(
-                "'{text}' is none of LABEL=VALUE, LABEL!=VALUE, LABEL in (A,B), LABEL notin (A,B), LABEL and !LABEL"
+                "'{text}' must have the form LABEL=VALUE, LABEL!=VALUE, LABEL in (A,B), LABEL notin (A,B), LABEL or !LABEL"
             ));
         }
         Ok(Self {

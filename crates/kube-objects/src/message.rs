@@ -124,7 +124,7 @@ impl Decoder {
             ValueType::Json => match bytes_field(wire.bytes()?, 1)? {
                 b"" => Value::Null,
                 text => serde_json::from_slice(text)
-                    .map_err(|_| Error::Damaged("a field has invalid JSON"))?,
+                    .map_err(|_| Error::Damaged("a field contains invalid JSON"))?,
             },
             ValueType::WrappedList(item) => {
                 let mut items = Vec::new();

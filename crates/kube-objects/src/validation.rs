@@ -9,7 +9,7 @@ use crate::types::{TYPES, ValueType};
 
 pub(crate) const INVALID_QUANTITY: Error = Error::Damaged("a quantity is invalid");
 const INVALID_TIME: Error = Error::Damaged("a time is invalid");
-const OTHER_TYPE: Error = Error::Damaged("a field has another type");
+const OTHER_TYPE: Error = Error::Damaged("a field has the wrong type");
 
 /// The kinds of `types/json-only.txt`, with their messages.
 const JSON_ONLY: &[(&str, &str)] = &[
@@ -40,7 +40,7 @@ pub fn validate(object: &Value) -> Result<(), Error> {
         .and_then(|name| object.pointer("/metadata/annotations")?.get(name)?.as_str());
     require(
         annotation.is_none_or(|it| it.parse::<i64>().is_ok()),
-        Error::Damaged("an annotation of the API server is not a number"),
+        Error::Damaged("an API server annotation is not a number"),
     )
 }
 

@@ -16,14 +16,14 @@ impl<'a> Wire<'a> {
     pub(crate) fn bytes(self) -> Result<&'a [u8], Error> {
         match self {
             Self::Bytes(bytes) => Ok(bytes),
-            _ => Err(Error::Damaged("a field has another type")),
+            _ => Err(Error::Damaged("a field has the wrong type")),
         }
     }
 
     pub(crate) fn integer(self) -> Result<i64, Error> {
         match self {
             Self::Varint(number) => Ok(number.cast_signed()),
-            _ => Err(Error::Damaged("a field has another type")),
+            _ => Err(Error::Damaged("a field has the wrong type")),
         }
     }
 
@@ -31,7 +31,7 @@ impl<'a> Wire<'a> {
         match self {
             Self::Fixed64(bits) => Ok(f64::from_bits(bits)),
             Self::Fixed32(bits) => Ok(f32::from_bits(bits).into()),
-            _ => Err(Error::Damaged("a field has another type")),
+            _ => Err(Error::Damaged("a field has the wrong type")),
         }
     }
 

@@ -248,7 +248,7 @@ impl LoggedChange {
                 Some(format!("set {}", some_of(names, self.fields.len())))
             }
             Logged::Changed => None,
-            Logged::Recreated => Some("created again".to_owned()),
+            Logged::Recreated => Some("recreated".to_owned()),
             Logged::Deleted => Some("deleted".to_owned()),
         }
     }

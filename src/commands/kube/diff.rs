@@ -27,8 +27,8 @@ Examples:
   etcdtool kube diff monday.db tuesday.db -n shop
   etcdtool kube diff @staging @prod --all
 
-OLD and NEW are written as for `etcdtool diff`. Exit code 0 if there is no difference, 5 if there
-is one.";
+OLD and NEW use the same notation as in `etcdtool diff`. Exit code 0 if there are no differences,
+5 if there are any.";
 
 /// Show Kubernetes objects that differ between clusters, snapshots or revisions
 #[derive(Args, Clone, Debug)]
@@ -40,10 +40,10 @@ pub struct KubeDiffArgs {
     /// New objects, in the same notation [default: the current cluster]
     #[arg(value_parser = source(), value_hint = clap::ValueHint::AnyPath)]
     new: Option<Compared>,
-    /// Compare only objects of this namespace
+    /// Compare only objects in this namespace
     #[arg(short, long, value_name = "NAMESPACE")]
     namespace: Option<String>,
-    /// Include status, and objects that the cluster makes itself
+    /// Include status fields and objects that the cluster creates itself
     #[arg(long)]
     all: bool,
     #[command(flatten)]
@@ -190,20 +190,21 @@ pub(super) async fn run(
         let hint = if of_plugin == undecoded {
             Decryptor::Plugin.hint()
         } else {
-            "check that each side has its encryption keys, in the encryption-config of its context or in --encryption-config"
+            "check that each side has its encryption keys, either in its context's encryption-config or in --encryption-config"
         };
         cx.reporter().warn(&format!(
             "{objects} shown as changed without being decoded, because the stored bytes differ: {hint}"
         ));
     }
     if stats.equal + stats.different() == 0 {
-        let message = format!("neither source has objects below {}", new_reader.prefix());
+        let message = format!("neither source has objects under {}", new_reader.prefix());
         return Err(
             Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
     }
     if !has_selected {
-        cx.reporter().warn_always("neither source has objects to compare in the namespace of -n");
+        cx.reporter()
+            .warn_always("neither source has objects to compare in the namespace given with -n");
     }
     for reader in [&old_reader, &new_reader] {
         if stats.equal == 0 && empty::is_prefix_unused(reader).await {

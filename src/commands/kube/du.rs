@@ -25,7 +25,7 @@ Examples:
   etcdtool kube du --by namespace --from backup.db
   etcdtool kube du --by manager -o json
 
-Old revisions use space, too: `etcdtool space` shows the whole database.";
+Old revisions also use space: `etcdtool space` shows the whole database.";
 
 /// How objects are grouped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -34,7 +34,7 @@ enum Group {
     Kind,
     /// Namespace
     Namespace,
-    /// Program that made a write, or last wrote an object
+    /// Program that made the write, or that last wrote the object
     Manager,
     /// Helm release
     HelmRelease,
@@ -92,7 +92,8 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
         // not.
         let read = Writers::read(&reader).await.unwrap_or_else(|error| {
             let reason = error.reason();
-            cx.reporter().warn(&format!("the managers of most writes are unknown: {reason}"));
+            cx.reporter()
+                .warn(&format!("could not determine the manager for most writes: {reason}"));
             Writers::default()
         });
         reader = reader.at(read.revision());

@@ -10,7 +10,7 @@ use crate::settings::context::Context;
 /// The hint about `-n` and `-A`. Returns `None` with `-A`, and for cluster-scoped kinds.
 fn namespace_hint(selected: &[Selected]) -> Option<&'static str> {
     let has_namespace = selected.iter().any(|it| it.range.has_namespace());
-    has_namespace.then_some("-n selects another namespace, -A all of them")
+    has_namespace.then_some("use -n for another namespace, or -A for all namespaces")
 }
 
 pub(super) async fn report(selected: &[Selected], reader: &ObjectReader, cx: &Context) {
@@ -18,7 +18,7 @@ pub(super) async fn report(selected: &[Selected], reader: &ObjectReader, cx: &Co
         return cx.reporter().status(&prefix_advice(reader));
     }
     let hint = namespace_hint(selected).map(|hint| format!("; {hint}")).unwrap_or_default();
-    cx.reporter().status(&format!("no such objects{hint}"));
+    cx.reporter().status(&format!("no matching objects{hint}"));
 }
 
 /// The error for an empty selection, for commands that need an object.
@@ -63,7 +63,7 @@ fn unused_prefix(reader: &ObjectReader) -> String {
         0 => String::new(),
         revision => format!(" at revision {revision}"),
     };
-    format!("the {source} has no Kubernetes objects below {}{revision}", reader.prefix())
+    format!("the {source} has no Kubernetes objects under {}{revision}", reader.prefix())
 }
 
 fn prefix_hint(reader: &ObjectReader) -> Message {

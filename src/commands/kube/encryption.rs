@@ -28,13 +28,13 @@ Examples:
   etcdtool kube encryption --check   # is the rotation complete?
   etcdtool kube encryption --check --current-key key2
 
-Before an old key is removed from the API server's configuration, no object may need it.
-The current key is the first one of that configuration. The values are never shown.
+Remove an old key from the API server's configuration only when no object needs it.
+The current key is the first one in that configuration. Values are never shown.
 With KMS v1, --check cannot detect a rotation inside the plugin, so it needs --current-key.";
 
-const KMS_V1: &str = "values of KMS v1 do not name the plugin's key, so this check cannot detect a rotation inside the plugin: keep the plugin's old keys, unless you have rewritten all objects under a new provider name since the rotation";
+const KMS_V1: &str = "KMS v1 values do not record the plugin's key, so this check cannot detect a rotation inside the plugin: keep the plugin's old keys unless you have rewritten all objects under a new provider name since the rotation";
 
-const HISTORY: &str = "earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key";
+const HISTORY: &str = "earlier values, unencrypted or with old keys, remain in backups and in each member's write-ahead log: change any secrets that were stored unencrypted or with a leaked key";
 
 /// Show which objects are encrypted, and with which key
 #[derive(Args, Clone, Debug)]
@@ -44,7 +44,7 @@ pub struct KubeEncryptionArgs {
     source: FromOptions,
     #[command(flatten)]
     reader: ReaderOptions,
-    /// Exit with code 6 unless all objects have the current key
+    /// Exit with code 6 unless all objects use the current key
     #[arg(long)]
     check: bool,
     /// Name of the current key; for KMS v2 its ID, for KMS v1 the provider's name
@@ -207,7 +207,7 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
         return Err(Error::new(Kind::Unhealthy, "no object is encrypted"));
     }
     if groups.iter().any(|(name, group)| is_kms_v1(name) && group.is_undecided) {
-        let message = "the current key is unknown, because values of KMS v1 do not name their key";
+        let message = "the current key is unknown, because KMS v1 values do not record their key";
         let hint = "rewrite all objects under a new provider name, and pass that name to --current-key; or move to KMS v2";
         return Err(Error::failed(message).hint(hint));
     }
@@ -248,7 +248,7 @@ fn warn_of_configuration(groups: &BTreeMap<GroupName, Group>, cx: &Context) {
             _ => continue,
         };
         warnings.insert(format!(
-            "{kind}: {problem}; {remedy} in the file of --encryption-provider-config, and restart the API servers"
+            "{kind}: {problem}; {remedy} in the --encryption-provider-config file, and restart the API servers"
         ));
     }
 
@@ -283,7 +283,7 @@ fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Conte
     }
     if let Some(command) = rewrite {
         if groups.values().any(|group| group.rewrite == Rewrite::Unknown) {
-            reporter.status("check with --encryption-config that identity is not the first provider, or the next command decrypts the objects");
+            reporter.status("use --encryption-config to check that identity is not the first provider; if it is, the next command will decrypt the objects");
         }
         reporter
             .status_verbatim(&format!("to encrypt all of them with the current key: {command}"));

@@ -26,14 +26,14 @@ Examples:
   etcdtool kube get cm -n shop --at '1 day ago' --backups /var/backups/etcd
   etcdtool kube get widgets.example.com -A -o json | jq '.items[].spec'
 
-One named object is shown as YAML, others as a table, or in a pipe as names that kubectl accepts.
-The keys of the API server on this machine are found without --encryption-config.";
+One named object is shown as YAML; anything else as a table or, in a pipe, as names for kubectl.
+If the API server runs on this machine, its keys are found without --encryption-config.";
 
-/// Show Kubernetes objects of a cluster or a snapshot
+/// Show Kubernetes objects from a cluster or a snapshot
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct KubeGetArgs {
-    /// KIND/NAME, or kinds and names [default: all objects of the namespace]
+    /// KIND/NAME, or kinds and names [default: all objects in the namespace]
     #[arg(value_name = "OBJECT", add = Candidates::Objects)]
     objects: Vec<String>,
     #[command(flatten)]

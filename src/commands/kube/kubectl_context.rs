@@ -16,7 +16,7 @@ pub(in crate::commands) fn warn(cx: &Context) {
     let context = cx.settings().explanation(table::CONTEXT).and_then(|it| it.value.as_ref());
     let context = context.map(|name| format!(" (etcdtool's context {name})"));
     let warning = format!(
-        "before you run kubectl, check that kubectl's current context selects the cluster whose etcd is behind {}{}",
+        "before you run kubectl, check that its current context points to the cluster whose etcd is behind {}{}",
         tunnel.via(),
         context.unwrap_or_default()
     );

@@ -17,7 +17,7 @@ use crate::settings::{Origin, Settings};
 /// Namespaces and labels, as for kubectl.
 #[derive(Args, Clone, Debug)]
 pub(super) struct FilterOptions {
-    /// Select objects of this namespace [default: default]
+    /// Select objects in this namespace [default: default]
     #[arg(
         short,
         long,
@@ -26,7 +26,7 @@ pub(super) struct FilterOptions {
         conflicts_with = "all_namespaces"
     )]
     namespace: Option<String>,
-    /// Select objects of all namespaces
+    /// Select objects in all namespaces
     #[arg(short = 'A', long)]
     all_namespaces: bool,
     /// Select objects with these labels: 'app=web,tier!=db,zone in (a,b)'
@@ -62,7 +62,7 @@ pub(super) struct PrefixOptions {
 /// How keys are found and values are decrypted.
 #[derive(Args, Clone, Debug)]
 pub(super) struct ReaderOptions {
-    /// Decrypt values with the keys of this EncryptionConfiguration
+    /// Decrypt values with the keys in this EncryptionConfiguration
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     encryption_config: Option<PathBuf>,
     #[command(flatten)]
@@ -157,8 +157,7 @@ impl ReaderOptions {
                 Ok(key_ring) => key_ring,
                 // Only warn, because equal values can be compared without decrypting them.
                 Err(error) => {
-                    let warning =
-                        format!("the encryption keys of the context cannot be used: {error}");
+                    let warning = format!("cannot use the context's encryption keys: {error}");
                     cx.reporter().warn(&warning);
                     self.key_ring(current, cx)?
                 }

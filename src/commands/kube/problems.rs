@@ -62,7 +62,7 @@ impl<'a> Problems<'a> {
             if self.incomplete <= self.max_reported {
                 let fields = counted(object.unknown_fields.len(), "field is", "fields are");
                 self.reporter.warn_always(&format!(
-                    "{name}: {fields} missing, because a newer Kubernetes wrote the object"
+                    "{name}: {fields} missing, because a newer Kubernetes version wrote the object"
                 ));
             }
         }
@@ -88,7 +88,7 @@ impl<'a> Problems<'a> {
         let mut hint = Message::join(self.decryptors.into_iter().map(Decryptor::hint), "; ");
         if let Some(command) = self.restore_command {
             hint.push(message!(
-                "; for each deleted object, a command like `{}` brings it back, while the plugin still has its key",
+                "; you can bring back each deleted object with a command like `{}`, as long as the plugin still has its key",
                 command
             ));
         }

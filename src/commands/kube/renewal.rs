@@ -79,7 +79,7 @@ pub(super) async fn wait(
     let mut holders = BTreeSet::new();
     holders.extend(leases.into_keys());
     if holders.is_empty() {
-        let message = format!("there is no control plane lease below {}", reader.prefix());
+        let message = format!("there are no control plane leases under {}", reader.prefix());
         return Err(
             Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
@@ -154,7 +154,11 @@ impl Waiting<'_> {
             }
             if response.canceled {
                 let reason = &response.cancel_reason;
-                return Err(refusal("waiting failed", watcher.endpoint(), reason));
+                return Err(refusal(
+                    "waiting for lease renewals failed",
+                    watcher.endpoint(),
+                    reason,
+                ));
             }
 
             for event in response.events {

@@ -57,10 +57,10 @@ pub(super) fn check(
                 return;
             }
             if defined.versions.iter().any(|it| it == version) {
-                let state = format!("stored as {version}, while the storage version is {storage}");
+                let state = format!("stored as {version}, but the storage version is {storage}");
                 (Problem::OldVersion, state, rewrite_advice(resource, config, facts).into())
             } else {
-                let state = format!("stored as {version}, which the definition lacks");
+                let state = format!("stored as {version}, which is missing from the definition");
                 let definition = word(&definition());
                 let patch = word(&adding_patch(version));
                 let command = message!("kubectl patch {definition} --type json -p {patch}");
@@ -78,7 +78,7 @@ pub(super) fn check(
 fn rewrite_advice(resource: &str, config: Option<&EncryptionKeys>, facts: &Facts) -> String {
     let writes_plain_text = config.is_some_and(|config| !config.encrypts(resource));
     if writes_plain_text && facts.has(Fact::Encrypted(resource)) {
-        return "# a rewrite would decrypt objects: first make a provider with a key the resource's first provider, and check again".to_owned();
+        return "# a rewrite would decrypt objects: first put a provider with a key at the top of the resource's providers, then check again".to_owned();
     }
     rewrite_command(resource)
 }
@@ -123,7 +123,7 @@ fn check_built_in(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     if stored.rsplit('/').next().is_some_and(|it| it.contains("alpha")) && !facts.is_served(stored)
     {
         let state = format!("not checked, because the API server does not serve {stored}");
-        let command = "# if `kubectl get` fails, write them again with a Kubernetes that has this version and a later one";
+        let command = "# if `kubectl get` fails, rewrite them with a Kubernetes release that has both this version and a later one";
         findings.add_to_group(Problem::Unchecked, item, state, command.to_owned());
     }
 }

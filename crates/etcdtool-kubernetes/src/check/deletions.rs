@@ -57,7 +57,7 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     let volumes = facts.volumes_at_risk(item);
     if let Some(volume) = volumes.first() {
         reason += &format!(
-            "; the reclaim policy of the volume {volume} destroys its data once the claim is gone"
+            "; the reclaim policy of the volume {volume} will destroy its data once the claim is gone"
         );
     }
     if volumes.len() > 1 {
@@ -84,7 +84,7 @@ fn check_size(item: &Item<'_>, findings: &mut Findings) {
     if !is_immediate && REQUEST_LIMITS.iter().any(is_near) {
         let object = arguments(&item.name);
         let reason = format!(
-            "it cannot be deleted: with {} bytes, it has no room for a deletionTimestamp in a request to etcd",
+            "it cannot be deleted: at {} bytes, it leaves no room for a deletionTimestamp in an etcd request",
             item.value_size
         );
         let command = format!("# make it smaller: kubectl edit {object}");
@@ -127,10 +127,11 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         // Look for a remaining pod, because since Kubernetes 1.34 the controller deletes the pods
         // first and writes no condition until they are gone.
         if let Some(pod) = facts.pod_in(&item.name.name) {
-            let reason = format!("it waits for the end of its pods, such as {pod}");
+            let reason = format!("it is waiting for its pods to terminate, such as {pod}");
             return Some((reason, describe("pod", &item.name.name, pod)));
         }
-        let reason = "its conditions have no cause: is the controller manager running?";
+        let reason =
+            "its status conditions do not show a cause: is the controller manager running?";
         return Some((reason.to_owned(), command));
     }
     Some((messages.join("; "), command))
@@ -147,7 +148,7 @@ fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         return None;
     }
     if facts.has(Fact::ReadyNode(node)) || facts.has(Fact::UnreadName(node)) {
-        let reason = format!("the kubelet of the node {node} has not stopped it");
+        let reason = format!("the kubelet on node {node} has not stopped it");
         return Some((reason, message!("kubectl describe {object}")));
     }
     let state = if facts.has(Fact::Node(node)) { "is not ready" } else { "no longer exists" };
@@ -155,14 +156,14 @@ fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     // running beside its replacement.
     let delete = format!("kubectl delete {object} --force");
     let delete = after_retain(facts.volumes_at_risk(item), &delete);
-    let command = message!("# once the machine is certainly off: {delete}");
+    let command = message!("# once you are sure that the machine is off: {delete}");
     Some((format!("its node {node} {state}"), command))
 }
 
 fn of_claim(item: &Item<'_>, facts: &Facts) -> Option<Cause> {
     let pod = facts.user_of_claim(item.namespace(), &item.name.name)?;
     let command = describe("pod", item.namespace(), pod);
-    Some((format!("the pod {pod} still uses it"), command))
+    Some((format!("the pod {pod} is still using it"), command))
 }
 
 fn of_volume(volume: &Value) -> Option<Cause> {
@@ -186,11 +187,11 @@ fn of_finalizers(item: &Item<'_>, object: &str, facts: &Facts) -> Cause {
     let finalizers: Vec<_> =
         list(item.json(), "/metadata/finalizers").iter().filter_map(Value::as_str).collect();
     if let Some((name, awaited)) = PROTECTIONS.iter().find(|it| finalizers.contains(&it.0)) {
-        let reason = format!("its finalizer {name} waits for {awaited}");
+        let reason = format!("its finalizer {name} is waiting for {awaited}");
         return (reason, message!("kubectl describe {object}"));
     }
     if finalizers.is_empty() {
-        let reason = "it has no finalizer, but the deletion was not completed".to_owned();
+        let reason = "it has no finalizers left, but the deletion has not completed".to_owned();
         return (reason, safely(format!("kubectl delete {object}")));
     }
     let patch = r#"--type merge -p '{"metadata":{"finalizers":null}}'"#;

@@ -10,7 +10,8 @@ use serde_json::Value;
 use crate::fields::text;
 use crate::{KeyResource, ObjectRange, ObjectReader, StoredObject};
 
-pub(super) const OTHER_KIND: DecodeError = DecodeError::Damaged("it has an object of another kind");
+pub(super) const OTHER_KIND: DecodeError =
+    DecodeError::Damaged("it contains an object of the wrong kind");
 
 const DELETED: &str = "/metadata/deletionTimestamp";
 const POD_FIELDS: &[&str] = &[

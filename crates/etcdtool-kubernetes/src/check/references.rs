@@ -43,7 +43,7 @@ pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findin
     let names = names.join(", ");
     let object = arguments(&item.name);
     let reason =
-        format!("its owner {names} no longer exists: it will be deleted, unless you keep it");
+        format!("its owner {names} no longer exists: it will be deleted unless you keep it");
     // The patch also succeeds if the garbage collector was faster.
     let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
     let command = format!("kubectl patch {object} {patch}");
@@ -97,9 +97,9 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
                 let file = word(&format!("apiservice-{}.yaml", item.name.name));
                 let object = arguments(&item.name);
                 let save = format!("kubectl get {object} -o yaml > {file}");
-                let advice = "# start the service's pods; if it is uninstalled";
+                let advice = "# start the service's pods; if it was uninstalled";
                 let command = format!("{advice}: {save} && kubectl delete {object}");
-                report("its API and the deletion of namespaces fail", cause, &command);
+                report("requests to its API and namespace deletions fail", cause, &command);
             }
         }
         // A CRD with a single version needs no conversion, so its webhook does not matter.
@@ -109,7 +109,7 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
             if let Some(cause) = cause {
                 let command =
                     "# start the service's pods: without the webhook, writes can lose fields";
-                report("the conversion between its versions fails", cause, command);
+                report("conversion between its versions fails", cause, command);
             }
         }
         _ => {}

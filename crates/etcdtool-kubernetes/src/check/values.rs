@@ -11,7 +11,7 @@ use super::item::Item;
 use crate::wording::{arguments, shown};
 
 pub(super) const NAME_CONFIG: &str =
-    "# name the API server's EncryptionConfiguration with --encryption-config";
+    "# pass the API server's EncryptionConfiguration with --encryption-config";
 
 /// Resources whose keys are safe to remove: Kubernetes deletes nothing else as a result, unless the
 /// object owns other objects. PVCs are not listed, because removing one can delete its volume.
@@ -33,11 +33,11 @@ impl ValueCheck<'_> {
         let (problem, (state, command)) = match (item.envelope, item.refusal, &item.content) {
             (_, None, Err(DecodeError::UnknownKind(kind))) => {
                 let state = format!("not checked, because the type {kind} is unknown");
-                let command = "# etcdtool has the types of Kubernetes 1.30 to 1.38: upgrade it if the cluster is newer";
+                let command = "# etcdtool supports the types of Kubernetes 1.30 to 1.38: upgrade it if the cluster is newer";
                 (Problem::Unchecked, (state, command.to_owned()))
             }
             (_, None, Err(error @ DecodeError::UnknownCompression(_))) => {
-                let command = "# a newer Kubernetes has written these keys: upgrade etcdtool";
+                let command = "# a newer Kubernetes version wrote these keys: upgrade etcdtool";
                 (Problem::Unchecked, (format!("not checked, because {error}"), command.to_owned()))
             }
             (Some(envelope), ..) => match self.encrypted(item, envelope, facts) {
@@ -58,8 +58,9 @@ impl ValueCheck<'_> {
                 return self.report_damage(item, error, facts, findings);
             }
             (None, _, Err(_)) => {
-                let state = "not checked, because resource and format are unknown".to_owned();
-                let command = "# another program or a newer Kubernetes has written these keys";
+                let state =
+                    "not checked, because the resource and the format are unknown".to_owned();
+                let command = "# another program or a newer Kubernetes version wrote these keys";
                 (Problem::Unchecked, (state, command.to_owned()))
             }
         };
@@ -77,7 +78,7 @@ impl ValueCheck<'_> {
     ) -> Option<(Problem, (String, String))> {
         let key = format!("{} key {}", envelope.provider, envelope.key);
         let unchecked = |reason: &str, command: &str| {
-            let state = format!("with the {key} not checked, because {reason}");
+            let state = format!("with the {key} could not be checked, because {reason}");
             Some((Problem::Unchecked, (state, command.to_owned())))
         };
 
@@ -96,26 +97,26 @@ impl ValueCheck<'_> {
                 format!("add an entry with the {key} and `identity: {{}}`"),
             ),
             (Some(Unreadable::NoKey), _) => (
-                "which the configuration lacks for this resource",
+                "which is not configured for this resource",
                 format!("add the {key} after the current one"),
             ),
             // Do not blame the key, because it has decrypted the beginning of an object.
             (None, Err(error @ DecodeError::Damaged(_))) if !decrypts_others => {
-                let state = format!("with the {key}, and {error}");
+                let state = format!("encrypted with the {key}, and {error}");
                 let command = "# revert damaged values to a backup".to_owned();
                 return Some((Problem::Unreadable, (state, command)));
             }
             _ if decrypts_others => (
-                "which decrypts only other objects: damaged, or of an earlier key with this name",
+                "which only decrypts other objects: either damaged, or encrypted with an earlier key of the same name",
                 format!("revert damaged values to a backup, or add the earlier {key}"),
             ),
             _ => (
-                "whose secret in the configuration decrypts no object",
-                format!("check that the file is this cluster's, and add the original {key}"),
+                "whose secret in the configuration does not decrypt any object",
+                format!("check that the file belongs to this cluster, and add the original {key}"),
             ),
         };
 
-        let state = format!("with the {key}, {reason}");
+        let state = format!("encrypted with the {key}, {reason}");
         Some((Problem::NoKey, (state, edit(&advice, item))))
     }
 
@@ -150,7 +151,7 @@ impl ValueCheck<'_> {
         let revert = revert.words("--from BACKUP --undo").arg(file);
         let revert = message!("{} && {}", exists, revert);
         let fallback = message!(
-            "# if no backup has the key, and Kubernetes may delete what depends on the object: {}",
+            "# if no backup has the key, and you accept that Kubernetes may delete the object's dependents: {}",
             rename
         );
         findings.add_with_fallback(Problem::Unreadable, &object, &reason, &revert, &fallback);

@@ -166,7 +166,7 @@ impl KubeRestorePlan {
             if !object.manifest.pruned().is_empty() {
                 let fields = object.manifest.pruned().join(", ");
                 self.warnings.push(format!(
-                    "{name}: the manifest leaves out {fields}, which the CRD no longer has"
+                    "{name}: the manifest omits {fields}, which the CRD no longer has"
                 ));
             }
 
@@ -176,10 +176,10 @@ impl KubeRestorePlan {
             let version = object.manifest.version();
             self.warnings.push(match problem {
                 VersionProblem::Replaced { stored } => {
-                    format!("{name} is stored as {stored}, which is not served: the manifest has {version}")
+                    format!("{name} is stored as {stored}, which is not served: the manifest uses {version}")
                 }
                 VersionProblem::NotServed => format!(
-                    "{name} is stored as {version}, which is not served: kubectl fails until its CRD serves that version"
+                    "{name} is stored as {version}, which is not served: kubectl will fail until its CRD serves that version"
                 ),
                 VersionProblem::Superseded => format!(
                     "{name} is stored as {version}: if the cluster does not serve that version, change the manifest with `kubectl convert`"
@@ -196,7 +196,7 @@ impl KubeRestorePlan {
             let controller = ObjectName::of_key(key);
             let objects = counted(dependents.len(), "object", "objects");
             self.warnings.push(format!(
-                "{} is not restored, and is needed to make {objects} again: restore it, too",
+                "{} is not being restored, but is needed to recreate {objects}: restore it as well",
                 arguments(&controller)
             ));
             for key in dependents {
@@ -209,7 +209,7 @@ impl KubeRestorePlan {
 
     pub fn nothing_to_restore(&self) -> Error {
         let Some((name, reason)) = self.left_out.values().next() else {
-            return Error::new(Kind::NotFound, "there were no such objects");
+            return Error::new(Kind::NotFound, "there were no matching objects");
         };
         let message = format!("nothing to restore: {name}: {reason}");
         Error::new(Kind::ConditionNotMet, message)

@@ -93,9 +93,10 @@ impl KubeRestorePlan {
             match other_prefixes::keys(earlier, &names).await {
                 Ok(keys) => plan.elsewhere.extend(keys),
                 // Only warn, because the etcd user may be limited to the API server's prefix.
-                Err(error) => plan
-                    .warnings
-                    .push(format!("objects below other prefixes are unknown: {}", error.reason())),
+                Err(error) => plan.warnings.push(format!(
+                    "could not check for objects under other prefixes: {}",
+                    error.reason()
+                )),
             }
         }
         Ok(plan)
@@ -112,7 +113,8 @@ impl KubeRestorePlan {
             Ok(deleted) => self.warnings.extend(deletion_warnings(&deleted, "--rev")),
             Err(error) => {
                 let reason = error.reason();
-                let warning = format!("objects that were deleted earlier are unknown: {reason}");
+                let warning =
+                    format!("could not check for objects that were deleted earlier: {reason}");
                 self.warnings.push(warning);
             }
         }
@@ -206,16 +208,16 @@ fn uninstall_warning(release: &StoredObject, revision: i64) -> String {
         _ => format!("--rev {}", release.revision - 1),
     };
     format!(
-        "{name} has the status uninstalling, so Helm could not upgrade the release: use {source}"
+        "{name} has the status uninstalling, so Helm would not be able to upgrade the release: use {source}"
     )
 }
 
 /// The hint for a named object that the earlier state lacks.
 fn missing_hint(range: &ObjectRange) -> Message {
-    let mut hint = Message::from("if it was deleted by then, use an earlier state");
+    let mut hint = Message::from("if it had already been deleted by then, use an earlier state");
     if range.is_single {
         let log = naming(Suggestion::on_cluster("kube log"), &ObjectName::of_key(&range.key));
-        hint.push(message!(": `{}` shows the deletion, also with --backups", log));
+        hint.push(message!(": `{}` shows the deletion, and also accepts --backups", log));
     }
     if range.namespace.is_some() {
         hint.push("; -n selects another namespace");

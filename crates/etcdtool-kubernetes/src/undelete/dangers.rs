@@ -67,7 +67,7 @@ impl Facts {
         let (unread_key, problem) = self.unreadable_volume_or_claim(key, volume)?;
         let unread_name = arguments(&self.name(unread_key));
         Some(format!(
-            "it is unknown whether the disk of {object} is in danger, because {unread_name} cannot be read: {problem}"
+            "could not check whether the disk of {object} is in danger, because {unread_name} cannot be read: {problem}"
         ))
     }
 
@@ -143,10 +143,10 @@ impl Facts {
                 // The Deployment is checked itself, so skip its ReplicaSet.
                 continue;
             } else {
-                "a restart of kube-controller-manager brings them back".to_owned()
+                "restart kube-controller-manager to bring them back".to_owned()
             };
             let warning = format!(
-                "{object} has {pods} of {wanted} pods, and may not replace the lost ones; {remedy}"
+                "{object} has {pods} of {wanted} pods and might not replace the lost ones; {remedy}"
             );
             warnings.insert(key.as_str(), warning);
         }

@@ -245,11 +245,11 @@ impl Facts {
         let object = self.0.get(key)?;
         let name = arguments(&self.name(cause));
         if object.parents.iter().any(|parent| parent == cause) {
-            return Some(format!("it is deleted with {name}: name that, too"));
+            return Some(format!("it will be deleted with {name}: add that object to the command"));
         }
         if self.scaled_down_by(key) == Some(cause) {
-            let remedy = if is_claim(key) { KEEP_CLAIMS } else { "scale that up again" };
-            return Some(format!("it is deleted by the scale-down of {name}: {remedy}"));
+            let remedy = if is_claim(key) { KEEP_CLAIMS } else { "scale it back up" };
+            return Some(format!("it will be deleted because {name} is scaling down: {remedy}"));
         }
         let disown = self.disown_command(key);
         if object.owners.iter().all(|owner| self.is_gone(owner)) {
@@ -261,13 +261,13 @@ impl Facts {
             // Removing the reference is safe here, because only a scale-down adds it again. It is
             // also necessary, because nothing else removes it while the pod stops, even after a
             // scale-up or a change of the retention policy.
-            &format!("a pod cannot be kept, so run `{disown}`, and then this command again")
+            &format!("a pod cannot be kept, so run `{disown}`, then run this command again")
         } else {
             // A patch would not last, because the controller of an existing owner adds the
             // reference again.
-            "name that, too"
+            "add the owner to the command"
         };
-        Some(format!("it is deleted with its owner {name}: {remedy}"))
+        Some(format!("it will be deleted with its owner {name}: {remedy}"))
     }
 
     /// The command that removes an object's owner references. For a claim, it first sets the

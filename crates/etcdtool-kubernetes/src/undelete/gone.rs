@@ -48,12 +48,12 @@ pub async fn list_gone(
             let name = |key| arguments(&before.facts.name(key));
             warnings.push(match job {
                 Some(job) => message!(
-                    "{} has no retries left, so it fails when {} has stopped: delete the Job and create it again",
+                    "{} has no retries left, so it will fail when {} stops: delete the Job and create it again",
                     name(job),
                     name(pod)
                 ),
                 None => message!(
-                    "{} is stopping, and has no owner that recreates it; once it is gone, `{}` brings it back",
+                    "{} is stopping and has no owner to recreate it; once it is gone, `{}` brings it back",
                     name(pod),
                     from_revision(restore_of(pod), revision_before)
                 ),
@@ -63,7 +63,7 @@ pub async fn list_gone(
         let Some(start) = deletion else {
             if before.facts.0.contains_key(key) {
                 let name = arguments(&before.facts.name(key));
-                warnings.push(format!("the history since the last compaction has no deletion of {name}, so the losses of an earlier one are unknown").into());
+                warnings.push(format!("the history since the last compaction shows no deletion of {name}, so anything lost in an earlier deletion cannot be listed").into());
             }
             continue;
         };
@@ -74,7 +74,7 @@ pub async fn list_gone(
                     .map_err(|error| error.reason())
             }
             DeletionStart::Compacted => {
-                Err("the revision before the deletion is compacted".to_owned())
+                Err("the revision before the deletion has been compacted".to_owned())
             }
         };
 
@@ -83,7 +83,7 @@ pub async fn list_gone(
         };
         let name = arguments(&before.facts.name(key));
         warnings.push(message!(
-            "it is unknown which objects of {name} are gone, and whether their disks exist: {reason}; `{}` brings them back",
+            "could not check which objects of {name} are gone, or whether their disks still exist: {reason}; `{}` brings them back",
             restore_of(key).words("--from BACKUP")
         ));
     }
@@ -92,7 +92,7 @@ pub async fn list_gone(
         if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
             let name = arguments(&before.facts.name(set));
             let reason = error.reason();
-            warnings.push(format!("it is unknown whether {name} has lost PVCs: {reason}").into());
+            warnings.push(format!("could not check whether {name} has lost PVCs: {reason}").into());
         }
     }
     warnings.extend(new_disks(reader, &plan.named, now, &restore_of).await);
@@ -111,7 +111,7 @@ pub async fn list_gone(
             let name = arguments(&entry.name);
             warnings.push(
                 format!(
-                    "the history has no deletion of {name}: check the name, and the namespace of -n"
+                    "the history has no deletion of {name}: check the name and the namespace (-n)"
                 )
                 .into(),
             );
@@ -169,7 +169,7 @@ async fn new_disks(
         });
         if let Err(error) = read.await {
             warnings.push(
-                format!("it is unknown whether a PVC was replaced: {}", error.reason()).into(),
+                format!("could not check whether a PVC was replaced: {}", error.reason()).into(),
             );
         }
     }
@@ -181,7 +181,7 @@ async fn new_disks(
         };
         warnings.push(if facts.has_lost_claim(&volume) {
             let restore = from_revision(restore_of(&claim), revision);
-            message!("{warning}; `{}` prints the steps that bring the old PVC back", restore)
+            message!("{warning}; `{}` prints the steps to bring the old PVC back", restore)
         } else {
             warning.into()
         });

@@ -54,7 +54,7 @@ impl Facts {
         let volume = arguments(&self.name(volume));
         let older = arguments(&self.name(older));
         Some(format!(
-            "{claim} comes back on {volume}, but the older {older} has had this PVC, too: check which disk has your data"
+            "{claim} will be restored on {volume}, but the older {older} also belonged to this PVC: check which disk has your data"
         ))
     }
 
@@ -65,7 +65,7 @@ impl Facts {
         let on_new_disk = |verb, state| {
             let set = name(self.set_that_needs(claim)?.set);
             let claim = name(claim);
-            Some(format!("{set} {verb} start on a new and empty disk, because {claim} {state}"))
+            Some(format!("{set} {verb} start on a new, empty disk, because {claim} {state}"))
         };
         let state = match self.0.get(claim) {
             None => on_new_disk("will", "is gone")?,
@@ -79,14 +79,17 @@ impl Facts {
                 warning
             }
             Some(_) => format!(
-                "{} was replaced by a new PVC, so its pods run on a new and probably empty disk",
+                "{} was replaced by a new PVC, so its pods are running on a new and probably empty disk",
                 name(claim)
             ),
         };
         Some(match self.0.get(old) {
             Some(_) => format!("{state}; the old data is on {}", name(old)),
             None => {
-                format!("{state}; the old {} is gone, and its disk may be destroyed", name(old))
+                format!(
+                    "{state}; the old {} is gone, and its disk may have been destroyed",
+                    name(old)
+                )
             }
         })
     }
@@ -136,7 +139,7 @@ impl Facts {
         let down = command(replicas, reduced_replicas, "Retain");
         let up = command(reduced_replicas, replicas, "Delete");
         Some(format!(
-            "run `{first} && {down} && {delete}`, which stops the pods from number {ordinal} upwards; then {create}; and then run `{up}`"
+            "run `{first} && {down} && {delete}`, which stops the pods from number {ordinal} upwards; then {create}; finally run `{up}`"
         ))
     }
 }

@@ -107,7 +107,7 @@ impl Kinds {
         let is_built_in = Resource::built_in().any(|it| it.group == group);
         if resource.is_some() || is_built_in || self.unread_groups.contains(group) {
             let unread = Object {
-                problem: Some("it is unknown where its kind is stored".to_owned()),
+                problem: Some("the storage location of its kind is unknown".to_owned()),
                 ..Object::default()
             };
             facts.0.entry(key.clone()).or_insert(unread);

@@ -14,9 +14,9 @@ use super::owned::OwnedClaims;
 /// with the policy Retain.
 const DISK_FINALIZERS: &[&str] =
     &["external-provisioner.volume.kubernetes.io/finalizer", "kubernetes.io/pv-controller"];
-const POD_DELETION_IS_FINAL: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
-const LOST_NAMESPACE_FINALIZER: &str = "it has lost the finalizer kubernetes, so that its next deletion would leave its objects behind: run the command again, which adds the finalizer";
-const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to a named object: name the claim to keep it";
+const POD_DELETION_IS_FINAL: &str = "its containers are already being stopped, and its controller will replace it: the deletion of a pod cannot be cancelled";
+const LOST_NAMESPACE_FINALIZER: &str = "it has lost the kubernetes finalizer, so deleting it again would leave its objects behind: run the command again to add the finalizer";
+const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to an object that you specified: to keep the claim, add it to the command";
 
 #[derive(Clone, Debug, Default)]
 pub struct KubeUndeletePlan {
@@ -102,7 +102,7 @@ impl Entry {
             self.state = State::Gone;
             self.replaced_policy = None;
             if should_survive {
-                self.fail(State::Gone, "Kubernetes has completed its deletion meanwhile");
+                self.fail(State::Gone, "Kubernetes finished deleting it in the meantime");
             }
             return;
         };
@@ -131,7 +131,7 @@ impl Entry {
             let reason = if skipped.contains(key) {
                 "another client has changed it since it was read"
             } else {
-                "a deletion has reached it meanwhile"
+                "a deletion has affected it in the meantime"
             };
             Some(format!("{reason}: run the command again"))
         } else if new.lacks_finalizer {
@@ -270,7 +270,7 @@ impl KubeUndeletePlan {
             entry.replaced_policy.clone_from(&object.destructive_policy);
             self.steps.push(KubeUndeleteStep { key: key.to_owned(), change: Change::Retain });
             if facts.is_released(object) {
-                let error = "its claim was gone before its policy became Retain: check that the disk still exists";
+                let error = "its claim was deleted before its policy was set to Retain: check that the disk still exists";
                 entry.error = Some(error.to_owned());
             }
         }
@@ -286,7 +286,8 @@ impl KubeUndeletePlan {
         if key.starts_with("/pods/") {
             entry.error = is_named.then(|| POD_DELETION_IS_FINAL.to_owned());
         } else if object.finalizers.is_empty() {
-            entry.error = Some("it waits for no finalizer, so its removal has begun".to_owned());
+            entry.error =
+                Some("it has no finalizers left, so it is already being removed".to_owned());
         } else {
             entry.state = State::Planned;
         }

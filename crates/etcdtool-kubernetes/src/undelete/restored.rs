@@ -103,7 +103,7 @@ impl Facts {
             if is_restored && let Some(mut reason) = self.danger(volume) {
                 if let Some(set) = self.scaled_down_by(&claim.key) {
                     let set = self.name(set);
-                    reason = format!("{set} scales down with whenScaled: Delete, so {reason}");
+                    reason = format!("{set} is scaling down with whenScaled: Delete, so {reason}");
                 }
                 dangers.insert(key.as_str(), reason);
             }
@@ -127,7 +127,7 @@ impl Facts {
                     warning += &format!(". To bring the old PVC back, {steps}");
                 } else if is_claim_gone && self.has_lost_claim(volume) {
                     warning +=
-                        &format!(". To start on that disk, restore {}, too", self.name(claim));
+                        &format!(". To start on that disk, restore {} as well", self.name(claim));
                 }
                 warnings.push(warning);
             }

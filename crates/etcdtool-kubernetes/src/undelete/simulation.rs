@@ -388,7 +388,7 @@ fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
         cluster.restore_set();
         cluster.settle();
         assert_eq!(cluster.destroyed, before.destroyed, "{restored:?} {:#?}", before.facts);
-        protected += dangers.values().filter(|it| it.contains("scales down")).count();
+        protected += dangers.values().filter(|it| it.contains("whenScaled: Delete")).count();
         for [pod, claim, volume] in MEMBERS {
             let current = cluster.facts.0.get(claim);
             let has_old_disk = current.is_some_and(|it| it.partner.is_some());

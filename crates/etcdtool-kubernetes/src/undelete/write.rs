@@ -153,6 +153,6 @@ impl Writer<'_> {
         let mut random = [0; 24];
         getrandom::fill(&mut random).map_err(|error| error.to_string())?;
         let encrypted = keys.encrypt_like(&old.key, envelope, &value, &random);
-        encrypted.ok_or_else(|| "it cannot be encrypted again".to_owned())
+        encrypted.ok_or_else(|| "it cannot be re-encrypted".to_owned())
     }
 }

@@ -6,7 +6,7 @@ use serde_json::{Deserializer, Value};
 use super::Edit;
 use crate::{Error, cbor};
 
-const OTHER_TYPE: Error = Error::Damaged("a field has another type");
+const OTHER_TYPE: Error = Error::Damaged("a field has the wrong type");
 
 #[derive(Clone, Copy)]
 pub(super) enum Syntax {

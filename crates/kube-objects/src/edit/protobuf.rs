@@ -9,7 +9,7 @@ use crate::stored::type_of;
 use crate::types::{TYPES, ValueType};
 use crate::wire::Fields;
 
-const NO_FIELD: Error = Error::Damaged("its type lacks the field");
+const NO_FIELD: Error = Error::Damaged("its type does not have this field");
 /// The field of a `runtime.Unknown` that has the object.
 const OBJECT: u64 = 2;
 

@@ -48,10 +48,10 @@ pub enum LeftOut {
 impl fmt::Display for LeftOut {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::MadeByCluster => write!(f, "the cluster makes it itself"),
-            Self::MadeBy { kind, name } => write!(f, "{kind} {name} makes it"),
-            Self::NeedsController(name) => write!(f, "it comes back only with {name}"),
-            Self::Finished => write!(f, "it has finished, and would run again"),
+            Self::MadeByCluster => write!(f, "the cluster creates it automatically"),
+            Self::MadeBy { kind, name } => write!(f, "it is created by {kind} {name}"),
+            Self::NeedsController(name) => write!(f, "it is recreated only if {name} is restored"),
+            Self::Finished => write!(f, "it has already finished and would run again"),
         }
     }
 }

@@ -28,10 +28,10 @@ Examples:
   etcdtool kube check --from backup.db --encryption-config keys.yaml
   etcdtool kube check --wait 5m   # after a restore
 
-It finds values that the API server cannot decrypt or decode, webhooks and APIs without endpoints,
-addresses of API servers that never expire, deletions that cannot begin or have not ended after
+Finds values that the API server cannot decrypt or decode, webhooks and APIs without endpoints,
+API server addresses that never expire, deletions that cannot start or have not finished after
 5 minutes, and objects whose namespace, CRD or version is gone. Exit code 6 if there is a problem,
-or if objects cannot be checked. An object whose owner is gone gets only a warning.
+or if objects cannot be checked. An object whose owner is gone only causes a warning.
 
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their
 leases. Exit code 5 if that takes longer than DURATION.";
@@ -50,7 +50,7 @@ pub struct KubeCheckArgs {
     /// Don't fail for objects that cannot be checked, e.g. without a key
     #[arg(long)]
     allow_unchecked: bool,
-    /// First wait until the control plane works, for at most DURATION if given
+    /// First wait for a working control plane, for at most DURATION if given
     #[arg(long, value_name = "DURATION", num_args = 0..=1, default_missing_value = "true", value_parser = wait, conflicts_with = "from")]
     wait: Option<Wait>,
 }
@@ -113,7 +113,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
 
     if !has_config && !is_backup && !report.has_encrypted {
         cx.reporter().status(
-            "no value is encrypted; if the API server has an EncryptionConfiguration, check it with --encryption-config",
+            "no values are encrypted; if the API server has an EncryptionConfiguration, check it with --encryption-config",
         );
     }
     for (resource, count) in &report.leftovers {

@@ -38,15 +38,15 @@ Examples:
   etcdtool kube log cm/settings -A --from backup.db
   etcdtool kube log -n shop --from /var/lib/etcd --wal -o table   # compacted
   etcdtool kube log -n shop --since 1d --backups s3://backups/etcd
-  etcdtool kube log -A --since 1h            # who has changed what?
+  etcdtool kube log -A --since 1h            # who changed what?
 
 etcd keeps old versions until a compaction, which API servers request every 5 minutes. Backups
-have earlier ones. Programs that wrote the object before are shown with the fields that they set.
+have older versions. Programs that wrote the object earlier are shown with the fields that they set.
 
-Of several objects, earlier writes are shown only if no later one of the same program has followed.
-With the changes of 'backup follow', --backups shows all of them, and the times of deletions.
-With --backups, the cluster may be down, and --since limits the files that are read.
-Objects that the cluster makes itself are left out, unless their kind is named.";
+For several objects, an earlier write is shown only if the same program has not written again since.
+If 'backup follow' recorded the changes, --backups shows every write and the time of each deletion.
+--backups works even if the cluster is down, and --since limits which files are read.
+Objects that the cluster creates itself are skipped unless you specify their kind.";
 
 /// Show what has changed in Kubernetes objects, when, and by which program
 #[derive(Args, Clone, Debug)]
@@ -54,7 +54,7 @@ Objects that the cluster makes itself are left out, unless their kind is named."
 #[command(mut_arg("backups", |it| it.conflicts_with("LogOptions")))]
 #[command(mut_arg("consistency", |it| it.conflicts_with("LogOptions")))]
 pub struct KubeLogArgs {
-    /// KIND/NAME, or kinds and names [default: all objects of the namespace]
+    /// KIND/NAME, or kinds and names [default: all objects in the namespace]
     #[arg(value_name = "OBJECT", add = Candidates::Objects)]
     objects: Vec<String>,
     #[command(flatten)]
@@ -62,12 +62,12 @@ pub struct KubeLogArgs {
     /// Show only changes since TIME, such as 1h or '2027-01-31 12:00' in UTC
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
     since: Option<TypedTime>,
-    /// Add the versions in the backups of DIR
+    /// Also read older versions from the backups in DIR
     #[arg(long, value_name = "DIR", conflicts_with = "from", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
     #[command(flatten)]
     timeline: TimelineOptions,
-    /// Include changes of the status
+    /// Include status changes
     #[arg(long)]
     status: bool,
     #[command(flatten)]
@@ -120,7 +120,7 @@ pub(super) async fn run(
             let selected = selection.resolve(&reader).await;
             let selected = selected.map_err(|error| match saved {
                 Some(_) if error.kind() == Kind::NotFound => {
-                    error.hint("leave out the kind to see objects whose CRD was deleted")
+                    error.hint("omit the kind to see objects whose CRD was deleted")
                 }
                 _ => error,
             })?;
@@ -191,7 +191,7 @@ fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, c
     if let Some(first) = undecided.first() {
         let changes = counted(undecided.len(), "change", "changes");
         let remedy =
-            if has_base { "" } else { ": --base FILE resolves more of them with a snapshot" };
+            if has_base { "" } else { ": pass a snapshot with --base FILE to resolve more cases" };
         cx.reporter().warn_always(&format!(
             "etcd may have refused {changes}, the first in entry {first}{remedy}"
         ));
@@ -222,7 +222,7 @@ impl Times {
     fn warn_of_late(&self, cx: &Context) {
         if let Some((first, last)) = self.late.first().zip(self.late.last()) {
             cx.reporter().warn(&format!(
-                "times are upper bounds for {} received after an outage, from revision {first} to {last}",
+                "{} received after an outage may have happened earlier than shown (revisions {first} to {last})",
                 counted(self.late.len(), "change", "changes")
             ));
         }
@@ -232,7 +232,7 @@ impl Times {
 fn not_found(named: &str, selected: &[Selected]) -> Error {
     let message = format!("there is no {named}, and no earlier version of it");
     let error = empty::not_found(message, selected);
-    error.add_hint("--backups reads earlier versions")
+    error.add_hint("use --backups to read earlier versions")
 }
 
 impl KubeLogArgs {
@@ -282,7 +282,7 @@ impl KubeLogArgs {
                         Ok(None) => {}
                         Err(_) if cx.storage().is_gone(file) => {
                             cx.reporter()
-                                .warn(&format!("leaving out {file}: it was removed meanwhile"));
+                                .warn(&format!("skipping {file}: it was removed in the meantime"));
                         }
                         Err(error) => return Err(error),
                     }

@@ -74,7 +74,8 @@ async fn saved_changes(
         return Ok(None);
     };
     let Some((snapshot, lineage)) = chosen.lineage.start_for(chosen.after) else {
-        let error = Error::usage("--backups needs one object, or the changes of `backup follow`");
+        let error =
+            Error::usage("--backups needs a single object, or changes recorded by `backup follow`");
         return Err(error.hint("for example: cm/settings -n shop"));
     };
     let source = cx.access().file(snapshot);

@@ -48,7 +48,7 @@ impl Saved {
             warn_of_left_out(left_out, BEFORE_RESTORE, reporter);
         }
         for file in &found.unreadable {
-            reporter.warn(&format!("leaving out {file}: it cannot be read as a snapshot"));
+            reporter.warn(&format!("skipping {file}: it cannot be read as a snapshot"));
         }
         if count == 0 {
             reporter.warn(&format!("{} has no snapshots", backups.location));

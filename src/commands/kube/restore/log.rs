@@ -95,7 +95,7 @@ pub(super) async fn earlier(
     if derived > 0 {
         let objects = counted(derived, "object", "objects");
         reporter.warn_always(&format!(
-            "leaving out {objects} without a value in the write-ahead log: the cluster usually recreates endpoints, endpoint slices, replica sets and controller revisions itself"
+            "skipping {objects} with no value in the write-ahead log: the cluster usually recreates endpoints, endpoint slices, replica sets and controller revisions itself"
         ));
     }
 
@@ -116,7 +116,7 @@ pub(super) async fn earlier(
             Some(entry) => format!("--until-index {entry} selects the version before its deletion"),
             None => remedy(args).to_owned(),
         };
-        let message = format!("the write-ahead log has no value of the {named} at entry {index}");
+        let message = format!("the write-ahead log has no value for the {named} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(hint));
     }
 
@@ -176,16 +176,16 @@ pub(super) fn check_complete(args: &KubeRestoreArgs, lacking: usize) -> Result<(
         return Ok(());
     }
     let objects = counted(lacking, "object", "objects");
-    let message = format!("the manifest lacks {objects} without a value in the write-ahead log");
+    let message = format!("the manifest is missing {objects} with no value in the write-ahead log");
     Err(Error::failed(message).hint(remedy(args)))
 }
 
 /// The hint for objects without a value.
 fn remedy(args: &KubeRestoreArgs) -> &'static str {
     if !args.wal.log.has_base() {
-        "--base FILE adds the older objects of a snapshot"
+        "use --base FILE to add older objects from a snapshot"
     } else if args.wal.certain {
-        "without --certain, the manifest has the most likely versions"
+        "omit --certain to use the most likely versions"
     } else {
         "a snapshot from another time, or another member's write-ahead log, may have more objects"
     }
@@ -196,22 +196,22 @@ fn describe(undecided: &Undecided) -> String {
     let index = likely.filter(|it| it.value.is_some()).map(|it| it.index);
     match (undecided.chosen, index, &undecided.later) {
         (Chosen::Likely, Some(0), _) => {
-            "may be outdated: it has the version of the snapshot".to_owned()
+            "may be outdated: its version comes from the snapshot".to_owned()
         }
         (Chosen::Likely, Some(index), _) => format!(
-            "is a guess: etcd may have refused its version of entry {index}, or applied another one"
+            "is a guess: etcd may have refused the version in entry {index}, or applied a different one"
         ),
         (Chosen::Outdated, ..) => {
             "is outdated: it was changed between the snapshot and the write-ahead log".to_owned()
         }
         (Chosen::Later, _, Some((index, _))) => {
             format!(
-                "has the later version of entry {index}: the earlier one is older than the write-ahead log"
+                "uses the later version from entry {index}: the earlier one is older than the write-ahead log"
             )
         }
         (Chosen::Absent, ..) => "is left out, but may have existed".to_owned(),
         (_, Some(_), _) => {
-            "is left out: the write-ahead log does not decide its version".to_owned()
+            "is left out: its version cannot be determined from the write-ahead log".to_owned()
         }
         _ => "is left out: its version is older than the write-ahead log".to_owned(),
     }

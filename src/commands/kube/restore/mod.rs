@@ -40,16 +40,16 @@ Examples:
   etcdtool kube restore ns/shop --from /var/lib/etcd --wal --base monday.db
   etcdtool kube restore crd/widgets.example.com --with-resources --rev 4711
 
-etcd keeps earlier revisions for 5 to 10 minutes; `kube log -o table` shows those of an object.
-Nothing is written to etcd. A namespace comes with its objects, except those that the cluster
-makes itself. Stderr lists these, conflicts with the cluster, and the commands to run next.
-For an object that still waits in Terminating, use `kube undelete`.";
+etcd keeps earlier revisions for 5 to 10 minutes; `kube log -o table` lists them for an object.
+Nothing is written to etcd. A namespace includes its objects, except those that the cluster
+creates itself. Stderr lists skipped objects, conflicts with the cluster, and what to run next.
+For an object that is still in Terminating, use `kube undelete`.";
 
 /// Write a manifest that brings deleted objects back
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_arg("from", |from| from.help("A snapshot, a db file or a data directory with the objects")))]
-#[command(mut_arg("rev", |rev| rev.help("Take the objects as of REVISION, or from before their deletion in it")))]
+#[command(mut_arg("from", |from| from.help("Read the objects from a snapshot, db file or data directory")))]
+#[command(mut_arg("rev", |rev| rev.help("Read the objects at REVISION, or just before if it deleted them")))]
 pub struct KubeRestoreArgs {
     /// KIND/NAME, or kinds and names; ns/NAME for a whole namespace
     #[arg(value_name = "OBJECT", required = true, add = Candidates::Objects)]
@@ -61,7 +61,7 @@ pub struct KubeRestoreArgs {
     /// Add the custom resources of each CRD, from all namespaces
     #[arg(long)]
     with_resources: bool,
-    /// Free the PVs of deleted PVCs in the manifest, not with kubectl patch
+    /// Make the manifest free the PVs of deleted PVCs, without kubectl patch
     #[arg(long)]
     free_volumes: bool,
     #[command(flatten)]
@@ -76,7 +76,7 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     if args.when.given().is_none() {
-        let error = Error::usage("no source for the earlier objects was given");
+        let error = Error::usage("no source was given to restore the objects from");
         return Err(
             error.hint("use --from FILE for a snapshot, or --rev REVISION for an earlier revision")
         );
@@ -179,9 +179,10 @@ pub(super) async fn run(
     problems.end()?;
     if !plan.elsewhere.is_empty() {
         let objects = counted(plan.elsewhere.len() as u64, "object", "objects");
-        let error = Error::failed(format!("the manifest lacks {objects} below other prefixes"));
+        let error =
+            Error::failed(format!("the manifest is missing {objects} stored under other prefixes"));
         return Err(error.hint(message!(
-            "`{}` with a key and the same --from or --rev reads its stored value",
+            "to read a stored value, run `{}` with its key and the same --from or --rev",
             Suggestion::on_cluster("get --raw")
         )));
     }
@@ -197,7 +198,9 @@ fn check_fields(plan: &KubeRestorePlan, incomplete: &HashSet<String>) -> Result<
         return Ok(());
     }
     let objects = counted(count, "object", "objects");
-    let message = format!("the manifest lacks fields of {objects} that a newer Kubernetes wrote");
+    let message = format!(
+        "the manifest is missing fields of {objects} written by a newer Kubernetes version"
+    );
     Err(Error::failed(message).hint("upgrade etcdtool, or add the missing fields to the manifest"))
 }
 
@@ -259,7 +262,7 @@ async fn conflicts(
             let status = Box::pin(maintenance::status(&connection)).await;
             if status.is_ok_and(|it| it.raft_index > end) {
                 conflicts.warnings.push(format!(
-                    "the cluster has entries after {end}, where the write-ahead log ends: later deletions and changes are not in it, so the manifest may be outdated"
+                    "the write-ahead log ends at entry {end}, but the cluster has later entries: later deletions and changes are not included, so the manifest may be outdated"
                 ));
             }
         }
@@ -269,7 +272,7 @@ async fn conflicts(
     let found = found.await;
     found.unwrap_or_else(|error: Error| {
         let reason = error.reason();
-        let message = format!("conflicts with the current cluster are unknown: {reason}");
+        let message = format!("could not check for conflicts with the current cluster: {reason}");
         cx.reporter().warn(&message);
         Conflicts::unknown(&mut plan.objects)
     })

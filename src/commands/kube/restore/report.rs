@@ -64,14 +64,14 @@ impl Report<'_> {
                 .warn_always(&message!("{name} still exists: `{}` cancels its deletion", command));
         }
         for key in &self.plan.elsewhere {
-            warn(&format!("{key} is left out: it is below another prefix"));
+            warn(&format!("{key} is left out: it is under another prefix"));
         }
 
         for object in &self.kubectl.refused {
             let name = arguments(&object.name);
             let item = &object.duplicate;
             warn(&format!(
-                "{name} has {item} twice: kubectl apply refuses the object, unlike create and replace"
+                "{name} has {item} twice: kubectl apply rejects the object, but create and replace do not"
             ));
             if object.is_applied {
                 warn(&format!(
@@ -86,7 +86,7 @@ impl Report<'_> {
         if self.plan.objects.iter().any(has_data) && is_output_shared() {
             let file = output_file().unwrap_or_else(|| "FILE".to_owned());
             warn(&format!(
-                "the manifest has secrets, and other users can read it: run `chmod 600 {file}`"
+                "the manifest contains secrets, and other users can read it: run `chmod 600 {file}`"
             ));
         }
     }
@@ -151,7 +151,7 @@ impl Report<'_> {
         };
         let Some(verb) = plan.verb else {
             print_first();
-            return self.reporter.status_verbatim("all of them exist");
+            return self.reporter.status_verbatim("all of them already exist");
         };
 
         let file = output_file().unwrap_or_else(|| "-".to_owned());
@@ -173,12 +173,12 @@ impl Report<'_> {
         }
         if plan.all_exist {
             print_first();
-            self.status("the cluster's objects may be newer: the next command overwrites their later changes");
+            self.status("the cluster's objects may be newer: the next command will overwrite their later changes");
             let effect = match verb {
-                Verb::Overwrite => ", and keep the fields that were added",
+                Verb::Overwrite => ", and will keep any fields that were added later",
                 _ => "",
             };
-            let message = format!("all of them exist{effect}; next: {}", command(verb));
+            let message = format!("all of them already exist{effect}; next: {}", command(verb));
             return self.reporter.status_verbatim(&printable(message.as_bytes()));
         }
 
@@ -189,14 +189,14 @@ impl Report<'_> {
 
         print_first();
         if !plan.new_definitions.is_empty() {
-            self.status("kubectl finds a custom kind only once its CRD exists: the first attempt reports errors");
+            self.status("kubectl only recognizes a custom kind once its CRD exists, so the first attempt will report errors");
             let names: Vec<_> = plan.new_definitions.iter().map(|name| shell_word(name)).collect();
             let wait = format!("kubectl wait --for condition=established crd {}", names.join(" "));
             self.labelled("first", &format!("{} || {wait}", command(Verb::Apply)));
         }
         self.labelled("next", &command(verb));
         if plan.needs_create_afterwards() {
-            self.status("kubectl create adds the objects that apply refuses, and reports errors for the others");
+            self.status("kubectl create adds the objects that apply rejects, and reports errors for the others");
             self.labelled("then", &command(Verb::Create));
         }
     }
@@ -208,7 +208,7 @@ impl Report<'_> {
 
         let managers = managers(&self.handovers);
         self.status(&format!(
-            "kubectl takes over fields that belong to {managers}: without the following commands, the next server-side apply cannot change or remove them"
+            "kubectl will take over fields that belong to {managers}: without the following commands, the next server-side apply cannot change or remove them"
         ));
         self.status("run them before that apply, and suspend automatic syncs until then; they skip objects that kubectl did not restore");
         for handover in &self.handovers {
@@ -223,7 +223,7 @@ impl Report<'_> {
         let name = arguments(&handover.name);
         let managers = managers([handover]);
         let warning = format!(
-            "{name} has too many fields to return to {managers} in a command, so its patch leaves them without an owner: let {managers} apply the unchanged configuration once, or fields that an upgrade removes will stay"
+            "{name} has too many fields to hand back to {managers} in one command, so its patch leaves them without an owner: let {managers} apply the unchanged configuration once; otherwise, fields that an upgrade removes will be left behind"
         );
         self.reporter.warn_always(&printable(warning.as_bytes()));
     }
@@ -235,7 +235,9 @@ impl Report<'_> {
             self.labelled("kept", &format!("{}: {}", arguments(name), fields.join(", ")));
         }
         if !self.conflicts.added_fields.is_empty() {
-            self.status("these fields were added since, and stay: `kubectl edit` removes them");
+            self.status(
+                "these fields were added later and will be kept: use `kubectl edit` to remove them",
+            );
         }
     }
 
@@ -244,14 +246,15 @@ impl Report<'_> {
             self.labelled("exists", &arguments(name));
         }
         let effect = match verb {
-            Verb::Create => "kubectl leaves these unchanged",
+            Verb::Create => "kubectl leaves existing objects unchanged",
             Verb::Apply => {
-                "get only the fields that they lack; if a field differs, kubectl reports a conflict and leaves the object unchanged"
+                "kubectl only adds missing fields to existing objects; if a field differs, kubectl reports a conflict and leaves the object unchanged"
             }
-            Verb::Overwrite | Verb::Replace => "kubectl overwrites their fields",
+            Verb::Overwrite | Verb::Replace => "kubectl overwrites the fields of existing objects",
         };
         if let existing @ 1.. = self.kubectl.existing.len() {
-            self.status(&format!("{existing} of them exist already, and {effect}"));
+            let objects = counted(existing, "object already exists", "objects already exist");
+            self.status(&format!("{objects}: {effect}"));
         }
     }
 }

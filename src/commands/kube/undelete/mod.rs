@@ -26,15 +26,15 @@ use crate::settings::options::{Candidates, GuardOptions, positive};
 const EXAMPLES: &str = "\
 Examples:
   etcdtool kube undelete pvc/data -n shop     # and its PV
-  etcdtool kube undelete ns/shop --dry-run    # and its waiting objects
+  etcdtool kube undelete ns/shop --dry-run    # and its terminating objects
   etcdtool kube undelete sts/db -n shop       # and the PVCs that it owns
   etcdtool kube undelete crd/widgets.example.com
   etcdtool kube undelete pvc -A               # all PVCs in Terminating
 
-It edits the objects in etcd, after it has saved their values. A PV with the
-reclaim policy Delete gets Retain first. Warnings name the other PVs in
-danger, and the workloads that have lost pods. Pods are refused. It does not
-undo the cleanup that the controller of a finalizer has already done.
+Saves the objects' values, then edits the objects in etcd. A PV with the
+reclaim policy Delete is set to Retain first. Warns about other PVs in danger
+and about workloads that have lost pods. Pods cannot be undeleted, and cleanup
+that a finalizer's controller has already done is not undone.
 
 A request in flight can still delete an object after the write, so the
 objects are read again. Exit code 5 if one is not kept or has lost a finalizer,
@@ -44,7 +44,7 @@ and 4 if nothing was found.";
 /// as taken.
 const MAX_NAMES: u32 = 100;
 
-/// Cancel the deletion of objects that wait in Terminating
+/// Cancel the deletion of objects that are still Terminating
 ///
 /// Shows the plan, and asks for confirmation on a terminal.
 #[derive(Args, Clone, Debug)]
@@ -82,7 +82,7 @@ pub(super) async fn run(
     let selected = selection.resolve(&reader).await?;
     let named = selected_keys(&reader, &selected).await?;
     if named.is_empty() {
-        return Err(empty::not_found("no such object is being deleted", &selected));
+        return Err(empty::not_found("no matching object is being deleted", &selected));
     }
 
     let mut before = Box::pin(Reading::read(&mut reader, &named, &[])).await?;
@@ -171,7 +171,7 @@ async fn write(
 
     let time = go_duration(args.verify_after);
     cx.reporter().status(&format!(
-        "written, but not verified yet: reading the objects again in {time}; a deletion that takes longer is not detected"
+        "written, but not verified yet: reading the objects again in {time}; a deletion that takes longer will not be detected"
     ));
     tokio::time::sleep(args.verify_after).await;
     let reported: Vec<_> = plan.entries.keys().cloned().collect();
@@ -223,7 +223,7 @@ fn show_steps(plan: &KubeUndeletePlan, cx: &Context) {
             .map(|it| format!(", and drop the owner {it}, which is gone"));
         line(match step.change {
             Change::Retain => format!("{name}: set the reclaim policy to Retain"),
-            Change::AddFinalizer => format!("{name}: add the finalizer kubernetes"),
+            Change::AddFinalizer => format!("{name}: add the kubernetes finalizer"),
             Change::Cancel(_) => {
                 format!("{name}: cancel the deletion{}", owners.collect::<String>())
             }
@@ -246,7 +246,7 @@ fn mention_effects(plan: &KubeUndeletePlan, after: &Reading, cx: &Context) {
         let adds_finalizer =
             plan.steps.iter().any(|step| step.key == *key && step.change == Change::AddFinalizer);
         if adds_finalizer && entry.error.is_none() {
-            cx.reporter().status_verbatim(&format!("{name} has the finalizer kubernetes again"));
+            cx.reporter().status_verbatim(&format!("{name} has the kubernetes finalizer again"));
         }
         if let Some(policy) = &entry.replaced_policy {
             // Suggest the command only if the claim is safe, because it would also accept a volume
@@ -255,14 +255,16 @@ fn mention_effects(plan: &KubeUndeletePlan, after: &Reading, cx: &Context) {
                 let command = policy_command_if_bound(&entry.name.name, policy);
                 format!("to set {policy} again, once its PVC is safe: {command}")
             } else {
-                format!("do not set {policy} again before a run that keeps its PVC has succeeded")
+                format!(
+                    "do not set {policy} again until a later run has succeeded in keeping its PVC"
+                )
             };
             cx.reporter()
                 .status_verbatim(&format!("{name} now has the reclaim policy Retain; {advice}"));
         }
         if entry.is_owned && entry.state == State::Cancelled {
             cx.reporter().status_verbatim(&format!(
-                "{name} has an owner: the garbage collector ignores it until kube-controller-manager restarts"
+                "{name} has an owner: the garbage collector will ignore it until kube-controller-manager restarts"
             ));
         }
     }

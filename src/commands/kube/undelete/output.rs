@@ -76,7 +76,7 @@ impl KubeUndeleteOutput {
             (State::Planned, _) => "the deletion would be cancelled".to_owned(),
             (State::Cancelled, _) => "the deletion is cancelled".to_owned(),
             (State::NotDeleted, _) => "it is not being deleted".to_owned(),
-            (State::Terminating, _) => "the deletion continues".to_owned(),
+            (State::Terminating, _) => "it is still being deleted".to_owned(),
             (State::Gone, _) => "it is gone".to_owned(),
             (State::Unknown, _) => "it cannot be decoded".to_owned(),
         };

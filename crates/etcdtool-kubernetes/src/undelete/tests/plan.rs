@@ -125,14 +125,14 @@ fn claim_with_an_unknown_owner_keeps_its_disk_but_is_not_undeleted() {
     facts.edit(VOLUME).is_deleting = true;
     let plan = undelete(&facts, SET);
     assert_eq!(writes(&plan), [(VOLUME, Change::Retain)]);
-    assert_error(&plan, CLAIM, State::Terminating, "name the claim");
+    assert_error(&plan, CLAIM, State::Terminating, "to keep the claim");
     assert_no_error(&plan, VOLUME, State::Terminating);
 }
 
 #[test]
 fn blocked_claim_gets_the_remedy_for_its_cause() {
     let plan = undelete(&deleting(&[NAMESPACE, CLAIM]), CLAIM);
-    assert_error(&plan, CLAIM, State::Terminating, "with namespace/shop: name that, too");
+    assert_error(&plan, CLAIM, State::Terminating, "with namespace/shop: add");
 
     let mut facts = shop();
     facts.edit(SET).scale = Some(scale(0));
@@ -140,7 +140,7 @@ fn blocked_claim_gets_the_remedy_for_its_cause() {
 
     let mut facts = deleting(&[SET]);
     facts.edit(CLAIM).owners = vec![reference("/pods/shop/gone"), reference(SET)];
-    assert_error(&undelete(&facts, CLAIM), CLAIM, State::NotDeleted, "db -n shop: name that, too");
+    assert_error(&undelete(&facts, CLAIM), CLAIM, State::NotDeleted, "db -n shop: add the owner");
 
     facts.0.remove(SET);
     assert_error(&undelete(&facts, CLAIM), CLAIM, State::NotDeleted, "run `kubectl patch pv a ");
@@ -199,7 +199,7 @@ fn contents_that_are_deleted_during_the_writes_are_reported() {
 
     let plan = verified(&before, NAMESPACE, &after);
     assert_no_error(&plan, NAMESPACE, State::Cancelled);
-    assert_error(&plan, SECRET, State::Gone, "completed its deletion");
+    assert_error(&plan, SECRET, State::Gone, "finished deleting");
     assert_error(&plan, SET, State::Terminating, "run the command again");
     assert!(!plan.entries.contains_key(POD));
 }

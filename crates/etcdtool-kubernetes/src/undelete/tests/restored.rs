@@ -59,7 +59,7 @@ fn restore_of_a_missing_claim_is_suggested_while_its_volume_exists() {
     assert_eq!(warnings(&facts, &with_claim), "");
 
     facts.0.remove(VOLUME);
-    assert!(warnings(&facts, &manifest(1)).ends_with("its disk may be destroyed"));
+    assert!(warnings(&facts, &manifest(1)).ends_with("its disk may have been destroyed"));
 }
 
 #[test]

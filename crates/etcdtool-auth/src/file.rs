@@ -81,14 +81,14 @@ fn role(name: &str, node: &Node) -> Result<Permissions> {
         }
     }
     if name == ROOT && !permissions.is_empty() {
-        let reason = "the role root always has all permissions: remove these, or use another name";
+        let reason = "the root role always has all permissions: remove the listed permissions, or use another name";
         return Err(at(node, reason));
     }
     Ok(permissions)
 }
 
 fn keys(node: &Node) -> Result<Keys> {
-    const FORMS: &str = "a permission is one of {prefix: TEXT}, {key: TEXT}, {from: TEXT}, {from: TEXT, to: TEXT} and {all: true}";
+    const FORMS: &str = "a permission must be {prefix: TEXT}, {key: TEXT}, {from: TEXT}, {from: TEXT, to: TEXT} or {all: true}";
     if !matches!(node.content, Content::Map(_)) {
         return Err(at(node, FORMS));
     }
@@ -149,7 +149,7 @@ fn known_role(node: &Node, file: &Definitions) -> Result<String> {
     }
     let advice = match nearest(name, file.roles.keys()) {
         Some(meant) => format!("did you mean '{}'?", printable(meant.as_bytes())),
-        None => "define it below 'roles' with all its permissions: an existing role loses any permission that is not in the file".to_owned(),
+        None => "define it under 'roles' with all its permissions: an existing role loses any permission that is not in the file".to_owned(),
     };
     let name = printable(name.as_bytes());
     Err(at(node, &format!("unknown role '{name}': {advice}")))
@@ -232,7 +232,9 @@ fn items<'a>(node: &'a Node, what: &str) -> Result<&'a [Node]> {
 fn bytes<'a>(node: &'a Node, what: &str) -> Result<&'a [u8]> {
     match &node.content {
         Content::Text(bytes) if !bytes.is_empty() => Ok(bytes),
-        Content::List(_) | Content::Map(_) => Err(at(node, &format!("{what} must be one value"))),
+        Content::List(_) | Content::Map(_) => {
+            Err(at(node, &format!("{what} must be a single value")))
+        }
         _ if what == "prefix" => Err(at(node, "prefix is empty: for all keys, write 'all: true'")),
         _ => Err(at(node, &format!("{what} is empty"))),
     }

@@ -38,8 +38,8 @@ impl Caller {
     /// Why the caller may lock itself out if `user` loses the root role; `None` if it cannot.
     pub fn lockout_reason(&self, user: &str) -> Option<&'static str> {
         match self {
-            Self::User(name) if name == user => Some("this command runs as that user"),
-            Self::Token => Some("the token of this command may belong to that user"),
+            Self::User(name) if name == user => Some("this command is running as that user"),
+            Self::Token => Some("this command's token may belong to that user"),
             Self::User(_) | Self::Anonymous => None,
         }
     }
@@ -73,7 +73,7 @@ impl fmt::Display for Warning {
             Self::LikelyMistake { role, reason } => {
                 write!(f, "role {}: {reason}", printable(role.as_bytes()))
             }
-            Self::RootKeepsRole => f.write_str("the user root keeps the role root, which the file does not give it"),
+            Self::RootKeepsRole => f.write_str("the root user keeps the root role, although the file does not grant it"),
             Self::MixedPermissions => f.write_str(
                 "until all changes are made, a user that joins or leaves a role may have both its old and its new permissions",
             ),

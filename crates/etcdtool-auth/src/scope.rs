@@ -61,7 +61,7 @@ pub(super) fn likely_mistake(Keys { key, end }: &Keys) -> Option<String> {
     match Scope::of(key, end) {
         _ if key.contains(&b'*') => Some(format!("the * in '{shown}' is not a wildcard")),
         Scope::Key if key.ends_with(b"/") => Some(format!(
-            "'{shown}' is only one key: for the keys below it, write 'prefix' instead of 'key'"
+            "'{shown}' is only one key: for the keys under it, write 'prefix' instead of 'key'"
         )),
         Scope::Prefix if str::from_utf8(key).is_ok() => wide_prefix_warning(key),
         _ => None,
@@ -77,7 +77,7 @@ pub fn wide_prefix_warning(prefix: &[u8]) -> Option<String> {
     let shown = printable(prefix);
     let below = [prefix, b"/"].concat();
     Some(format!(
-        "the prefix '{shown}' also includes keys such as '{shown}2/a': for only the keys below it, use {}",
+        "the prefix '{shown}' also includes keys such as '{shown}2/a': to match only the keys under it, use {}",
         shell_bytes(&below)
     ))
 }

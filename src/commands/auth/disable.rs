@@ -11,7 +11,7 @@ use crate::settings::options::GuardOptions;
 
 /// Turn authentication off: every client has full access
 ///
-/// Users and roles stay. Asks for confirmation on a terminal.
+/// Users and roles are kept. Asks for confirmation on a terminal.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -31,7 +31,7 @@ pub(super) async fn disable(
         printer.check::<AuthStatusOutput>()?;
         let status = status(cx).await?;
         cx.reporter().status(if status.enabled {
-            "authentication would be disabled; users and roles would stay"
+            "authentication would be disabled; users and roles would be kept"
         } else {
             "authentication is already disabled"
         });

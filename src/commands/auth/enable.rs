@@ -15,9 +15,9 @@ use crate::settings::context::Context;
 
 /// Turn authentication on: only users who log in have access
 ///
-/// It needs a user root with the role root. If that user exists with that role, the command does
-/// not ask. Otherwise it asks on a terminal whether to create the user or grant the role. With
-/// --yes or without a terminal, it grants the role, and fails if the user is missing.
+/// Needs a root user with the root role. Unless the user exists and has that role, the command asks
+/// on a terminal whether to create the user or grant the role. With --yes or without a terminal, it
+/// grants the role, but fails if the user is missing.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -32,12 +32,12 @@ pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
         if cx.can_ask() {
             auth = missing.offer(cx).await?;
         } else if missing.lacks_user {
-            let error = "authentication was not enabled: there is no user root";
+            let error = "authentication was not enabled: there is no root user";
             let hint = message!("first run `{}`", Suggestion::on_cluster("user add root"));
             return Err(Error::new(Kind::ConditionNotMet, error).hint(hint));
         }
         missing.grant_role(&mut auth).await?;
-        cx.reporter().status("granted the role root to the user root");
+        cx.reporter().status("granted the root role to the root user");
     }
     let response = auth.auth_enable().await?;
     let done = DoneOutput::new(response.0.header, "Authentication Enabled");
@@ -68,9 +68,9 @@ impl MissingRoot {
     /// Asks for confirmation, and creates a missing user. Returns the client for further requests.
     async fn offer(&self, cx: &Context) -> Result<AuthClient> {
         cx.agree(if self.lacks_user {
-            "There is no user root. Create it with the role root, and turn authentication on?"
+            "There is no root user. Create it with the root role, and turn authentication on?"
         } else {
-            "Grant the role root to the user root, and turn authentication on?"
+            "Grant the root role to the root user, and turn authentication on?"
         })?;
         let password = self.lacks_user.then(|| ask(ROOT, cx)).transpose()?;
         let mut auth = cx.connection_after_prompt().auth().await?;

@@ -13,7 +13,7 @@ use serde::Serialize;
 use crate::output::{Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
-/// Delete the tokens stored by --token-cache, of all users and clusters
+/// Delete the tokens stored by --token-cache for all users and clusters
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

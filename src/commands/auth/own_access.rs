@@ -44,7 +44,7 @@ pub(super) async fn warn_of_lockout(user: &str, cx: &Context) {
     let name = printable(user.as_bytes());
     match is_administrator(user, cx).await {
         Ok(true) => cx.reporter().warn_always(&format!(
-            "{name} loses the root role, and {reason}: only another user with that role can give it back"
+            "{name} will lose the root role, and {reason}: only another user with that role can give it back"
         )),
         Ok(false) => {}
         Err(error) => {

@@ -31,7 +31,7 @@ off, the answer is always yes.";
 pub struct CanIArgs {
     #[command(flatten)]
     question: Question,
-    /// Check USER instead of the user who logs in; needs the role root
+    /// Check USER instead of the user who logs in; needs the root role
     #[arg(long = "as", value_name = "USER", add = Candidates::Users)]
     as_user: Option<String>,
 }
@@ -41,7 +41,7 @@ Examples:
   etcdtool auth who-can write shop/cart
   etcdtool auth who-can read shop/ --prefix -o json | jq -r '.users[].user'
 
-Needs the role root. Users with access to only a part of a range are named in a warning.";
+Needs the root role. Users with access to only part of a range are listed in a warning.";
 
 /// List the users who may read or write a key
 #[derive(Args, Clone, Debug)]
@@ -121,8 +121,8 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
 
     if !auth_enabled {
         let later = match &user {
-            Some(user) if is_granted => format!("; once it is on, {user} still may"),
-            Some(user) => format!("; once it is on, {user} may not"),
+            Some(user) if is_granted => format!("; once it is on, {user} will still be allowed"),
+            Some(user) => format!("; once it is on, {user} will not be allowed"),
             None => String::new(),
         };
         cx.reporter().warn(&format!("{AUTH_IS_OFF}{later}"));
@@ -156,7 +156,7 @@ pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOut
     }
     if !found.partial_users.is_empty() {
         let users: Vec<_> = found.partial_users.iter().map(|it| it.user.as_str()).collect();
-        let warning = format!("also allowed for some of these keys: {}", users.join(", "));
+        let warning = format!("users with access to only some of these keys: {}", users.join(", "));
         cx.reporter().warn(&warning);
     }
     Ok(found)

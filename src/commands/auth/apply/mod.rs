@@ -27,7 +27,7 @@ use crate::settings::options::GuardOptions;
 /// Make the users and roles match a YAML or JSON file
 ///
 /// Shows the difference first, and asks for confirmation on a terminal. The users and roles in FILE
-/// get exactly its roles and permissions. After an interruption, run the same command again.
+/// get exactly the roles and permissions that it lists. If interrupted, run the same command again.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -35,7 +35,7 @@ Examples:
   etcdtool auth apply auth.yaml
   etcdtool auth apply auth.yaml --prune     # also delete other users and roles
 
-A file in YAML; `etcdtool auth export` writes one from the cluster:
+An example file (`etcdtool auth export` writes one from the cluster):
   roles:
     shop:
       readwrite: [{prefix: shop/}]

@@ -87,13 +87,13 @@ impl Passwords<'_> {
 
         if is_unchecked {
             reporter.warn(
-                "authentication is off, so passwords are not checked: etcd can neither remove a password, nor give one to a user that was added without one",
+                "authentication is off, so passwords are not checked: etcd cannot remove a password, or set one for a user that was added without one",
             );
         }
         if !kept_hashes.is_empty() {
             let users = kept_hashes.join(", ");
             reporter.status(&format!(
-                "existing users keep their passwords without --update-passwords: {users}"
+                "existing users keep their passwords unless you pass --update-passwords: {users}"
             ));
         }
 
@@ -155,7 +155,7 @@ impl Passwords<'_> {
             Err(error) => return Err(error),
         };
         let message = match (has_password, wanted) {
-            (false, Some(_)) => "etcd ignores a password for a user that was added without one",
+            (false, Some(_)) => "etcd ignores the password of a user that was added without one",
             (true, None) => "the user has a password, and etcd cannot remove a password",
             (true, Some(_)) => return Ok(PasswordCheck::MayDiffer),
             (false, None) => return Ok(PasswordCheck::Matches),
@@ -188,17 +188,17 @@ async fn check_hashes_are_supported(cx: &Context) -> Result<()> {
         .collect();
     let has_all = survey.behind_proxy.is_none() && versions.len() == survey.members.len();
     let reason = match versions.iter().find(|version| !is_at_least(version, 5)) {
-        Some(old) => format!("a member has etcd {}", printable(old.as_bytes())),
+        Some(old) => format!("a member is running etcd {}", printable(old.as_bytes())),
         // The members of a cluster differ by at most one minor version.
         None if has_all || versions.iter().any(|version| is_at_least(version, 6)) => return Ok(()),
         None => match cluster_version(&survey, cx).await {
             Some(version) if is_at_least(&version, 5) => return Ok(()),
-            _ => "a member that does not respond may have etcd 3.4".to_owned(),
+            _ => "a member that is not responding may be running etcd 3.4".to_owned(),
         },
     };
     let message = format!("password_hash needs etcd 3.5 or later on every member, but {reason}");
     Err(Error::new(Kind::ConditionNotMet, message).hint(
-        "nothing was changed: etcd 3.4 would set the empty password; use password_file or password_env",
+        "nothing was changed: etcd 3.4 would set an empty password; use password_file or password_env",
     ))
 }
 

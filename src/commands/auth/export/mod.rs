@@ -21,7 +21,7 @@ use crate::settings::context::Context;
 
 /// Write the users and roles as a file for `auth apply`
 ///
-/// A cluster does not return passwords. A snapshot has their hashes, which --with-passwords writes.
+/// A cluster does not return passwords, but --with-passwords exports their hashes from a snapshot.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -64,7 +64,7 @@ impl ExportArgs {
         } else if self.file().is_some_and(|file| !is_stream(file)) {
             return Ok(());
         } else {
-            "needs the name of a regular file, which only its owner can read"
+            "needs a regular file to write to, so that only its owner can read the hashes"
         };
         Err(Error::usage(format!("--with-passwords {reason}")).hint(message!(
             "run `{}`, then `{}`",

@@ -77,7 +77,7 @@ pub struct GetArgs {
 
 /// List the roles
 ///
-/// The table also has their users and permissions.
+/// The table also shows their users and permissions.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -160,7 +160,7 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let stored = match connect(cx).await?.role_get(&*args.role).await.map_err(Error::from) {
         // This stays an error, because scripts use it to decide whether to add the role.
         Err(error) if error.kind() == Kind::NotFound && args.role == ROOT => {
-            return Err(error.hint("users with the role root have all permissions, even though the role was never added"));
+            return Err(error.hint("users with the root role have all permissions, even though the role was never added"));
         }
         response => response?.0,
     };

@@ -56,7 +56,7 @@ pub struct GrantPermissionArgs {
 
 /// Revoke a permission from a role
 ///
-/// The key or range has to be the one that was granted: a part of a range cannot be revoked.
+/// The key or range must match the one that was granted: you cannot revoke part of a range.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -220,7 +220,7 @@ async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Optio
 
 fn warn_of_root(role: &str, cx: &Context) {
     if role == ROOT {
-        let message = "the role root always has all permissions: this changes nothing";
+        let message = "the root role always has all permissions: this changes nothing";
         cx.reporter().status(message);
     }
 }
@@ -296,7 +296,7 @@ impl PermissionOptions {
         }
         if is_single && key.ends_with(b"/") {
             return Some(format!(
-                "this is only for the key '{shown}' itself: for the keys below it, use {} --prefix",
+                "this applies only to the key '{shown}' itself: for the keys under it, use {} --prefix",
                 shell_bytes(&key)
             ));
         }

@@ -67,7 +67,7 @@ impl AccessOptions {
             )));
         }
         if user == ROOT && !types.is_empty() {
-            let error = Error::usage("the role root always has all permissions");
+            let error = Error::usage("the root role always has all permissions");
             return Err(error.hint("use --role root, or another name for the user"));
         }
 
@@ -111,7 +111,7 @@ impl Account {
             let error =
                 etcdtool_client::refusal("cannot add the user", None, "user name already exists");
             return Err(error.hint(message!(
-                "`{}` and `{}` change its access",
+                "use `{}` or `{}` to change its access",
                 Suggestion::on_cluster("user grant-role"),
                 Suggestion::on_cluster("role grant-permission")
             )));
@@ -148,7 +148,7 @@ impl Account {
         };
         if let Some(found) = if_found(auth.role_get(role).await)? {
             if !found.0.perm.iter().all(|it| wanted.perm.contains(it)) {
-                return Err(taken(role, "has other permissions"));
+                return Err(taken(role, "it has other permissions"));
             }
             if !holders(role, auth).await?.users.is_empty() {
                 return Err(taken(role, "other users have it"));
@@ -218,7 +218,7 @@ impl Account {
         for role in &roles {
             let granted = auth.user_grant_role(user, *role).await.map_err(|error| {
                 Error::from(error).hint(message!(
-                    "the user was created: grant the roles {} with `{}`",
+                    "the user was created: grant its roles ({}) with `{}`",
                     roles.join(", "),
                     Suggestion::on_cluster("user grant-role")
                 ))
@@ -235,7 +235,7 @@ impl Account {
 fn taken(role: &str, reason: &str) -> Error {
     let get = Suggestion::on_cluster("role get").operand(role);
     let role = printable(role.as_bytes());
-    let message = format!("the role {role} exists, and {reason}");
+    let message = format!("the role {role} already exists, and {reason}");
     let role = shell_word(&role);
     Error::new(Kind::ConditionNotMet, message)
         .with_reason(Reason::AlreadyExists)

@@ -18,10 +18,10 @@ use crate::settings::options::{GuardOptions, secret};
 
 /// Add a user
 ///
-/// --read, --write and --readwrite put the permissions into a role with the name of the user, after
-/// a preview on a terminal.
+/// --read, --write and --readwrite put the permissions into a role named after the user. On a
+/// terminal, a preview is shown first.
 ///
-/// It prompts for the password unless a flag gives it. NAME:PASSWORD and --new-user-password work
+/// Prompts for the password unless a flag provides it. NAME:PASSWORD and --new-user-password work
 /// as in etcdctl, but are visible in the process list.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
@@ -31,7 +31,7 @@ Examples:
   etcdtool user add bob --role readers
   etcdtool user add alice --new-password-file alice.txt
   pass show etcd/alice | etcdtool user add alice --new-password-stdin
-  etcdtool user add alice --no-password   # certificate log-in only")]
+  etcdtool user add alice --no-password   # certificate login only")]
 pub struct AddArgs {
     /// Name of the user
     #[arg(value_name = "NAME[:PASSWORD]", value_parser = secret)]
@@ -49,7 +49,7 @@ pub struct AddArgs {
     #[arg(long, value_name = "PASSWORD", value_parser = secret, help_heading = "New password",
         conflicts_with_all = ["new_password_file", "new_password_stdin"])]
     pub(crate) new_user_password: Option<SecretString>,
-    /// Add a user without a password, for log-ins with a client certificate
+    /// Add a user without a password, for logins with a client certificate
     #[arg(long, help_heading = "New password",
         conflicts_with_all = ["new_password_file", "new_password_stdin"])]
     pub(crate) no_password: bool,

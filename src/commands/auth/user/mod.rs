@@ -54,7 +54,7 @@ pub struct DeleteArgs {
 
 /// Show the roles of a user
 ///
-/// The table also has the permissions of each role.
+/// The table also shows the permissions of each role.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -73,7 +73,7 @@ pub struct GetArgs {
 
 /// List the users
 ///
-/// The table also has their roles.
+/// The table also shows their roles.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

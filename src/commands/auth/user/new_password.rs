@@ -68,7 +68,7 @@ pub(in crate::commands::auth) fn ask(name: &str, cx: &Context) -> Result<SecretS
     if first.expose_secret() == second.expose_secret() {
         return Ok(first);
     }
-    Err(Error::usage("the two passwords differ"))
+    Err(Error::usage("the passwords do not match"))
 }
 
 /// Verifies a changed password by logging in, because etcd reports success even for a user that
@@ -102,7 +102,7 @@ pub(super) async fn check_effect(
             };
             let name = printable(name.as_bytes());
             let message =
-                format!("the new password of {name} has no effect: a log-in with it is refused");
+                format!("the new password of {name} has no effect: logging in with it is refused");
             return Err(Error::failed(message)
                 .because(&error)
                 .hint(message!("{IGNORED}; {}", remedy)));
@@ -120,5 +120,5 @@ pub(super) fn check_not_empty(password: &SecretString) -> Result<()> {
         return Ok(());
     }
     Err(Error::usage("the password is empty")
-        .hint("a user who logs in with a certificate needs no password: user add --no-password"))
+        .hint("a user who logs in with a certificate does not need a password: use user add --no-password"))
 }

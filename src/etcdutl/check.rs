@@ -11,8 +11,7 @@ use crate::output::Printer;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum CheckCommand {
-    /// Search the data of a member with etcd 3.5 for keys of the v2 API, with which 3.6 does not
-    /// start
+    /// Search an etcd 3.5 member's data for v2 API keys, which prevent 3.6 from starting
     #[command(after_help = "Examples:\n  etcdutl check v2store --data-dir /var/lib/etcd")]
     V2store(V2StoreArgs),
 }
@@ -22,7 +21,7 @@ pub(super) struct V2StoreArgs {
     /// Data directory
     #[arg(long, value_name = "DIR")]
     data_dir: PathBuf,
-    /// Directory of the write-ahead log, if etcd runs with --wal-dir
+    /// Write-ahead log directory, if etcd runs with --wal-dir
     #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
 }

@@ -13,7 +13,7 @@ use super::file_args::FileArgs;
 use super::migrate::MigrateArgs;
 use super::restore::RestoreArgs;
 
-/// Work on the files of etcd, without a server
+/// Work on etcd's files, without a server
 #[derive(Debug, Parser)]
 #[command(
     name = "etcdutl",
@@ -29,7 +29,7 @@ pub struct Line {
     /// Output format: fields, json, protobuf, simple or table
     #[arg(short, long, global = true, value_name = "FORMAT", default_value = "simple")]
     pub(super) write_out: String,
-    /// How long to wait for another process that uses the file; 0 waits without end
+    /// How long to wait if another process is using the file; 0 waits forever
     #[arg(
         long,
         global = true,
@@ -77,7 +77,7 @@ pub(super) enum Command {
         #[command(flatten)]
         ignored: Ignored,
     },
-    /// Prepare the data of a stopped member for another version of etcd
+    /// Prepare a stopped member's data for another etcd version
     #[command(
         after_help = "Examples:\n  etcdutl migrate --data-dir /var/lib/etcd --target-version 3.6"
     )]
@@ -95,7 +95,7 @@ pub(super) enum Command {
     },
     /// Read buckets and pages of a database
     ///
-    /// The commands of bbolt that write are missing: use `etcdutl defrag` instead of
+    /// bbolt's write commands are not available: use `etcdutl defrag` instead of
     /// `bbolt compact`.
     #[command(
         infer_subcommands = true,
@@ -125,7 +125,7 @@ pub(super) enum SnapshotCommand {
         after_help = "Examples:\n  etcdutl snapshot status backup.db\n  etcdutl snapshot status backup.db -w table"
     )]
     Status(FileArgs),
-    /// Make the data directory of a new member from a snapshot
+    /// Create a new member's data directory from a snapshot
     #[command(
         after_help = "Examples:\n  etcdutl snapshot restore backup.db --data-dir /var/lib/etcd"
     )]

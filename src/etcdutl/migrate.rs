@@ -17,13 +17,13 @@ pub(super) struct MigrateArgs {
     /// Data directory
     #[arg(long, value_name = "DIR")]
     pub(super) data_dir: PathBuf,
-    /// Directory of the write-ahead log, if etcd runs with --wal-dir
+    /// Write-ahead log directory, if etcd runs with --wal-dir
     #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
-    /// Version of etcd that will use it, at least 3.5
+    /// etcd version that will use the data, at least 3.5
     #[arg(long, value_name = "X.Y")]
     target_version: String,
-    /// Set the version even if that etcd can't read everything
+    /// Set the version even if that etcd version can't read all the data
     #[arg(long)]
     force: bool,
 }

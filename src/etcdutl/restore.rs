@@ -39,7 +39,7 @@ pub(super) struct RestoreArgs {
     /// All members of the new cluster
     #[arg(long, value_name = "NAME=URL,…", default_value = "default=http://localhost:2380")]
     initial_cluster: String,
-    /// Text that makes the IDs of the new cluster unique
+    /// Token that makes the new cluster's IDs unique
     #[arg(long, value_name = "TOKEN", default_value = "etcd-cluster")]
     initial_cluster_token: String,
     /// Peer URLs of the member, as in --initial-cluster
@@ -50,7 +50,7 @@ pub(super) struct RestoreArgs {
         default_value = "http://localhost:2380"
     )]
     initial_advertise_peer_urls: Vec<String>,
-    /// Accept a file with a wrong checksum or without one
+    /// Accept a file with a wrong or missing checksum
     #[arg(long)]
     skip_hash_check: bool,
     /// Raise the revision by N; needs --mark-compacted

@@ -86,7 +86,7 @@ Examples:
     Check {
         #[command(flatten)]
         file: FileArg,
-        /// Also check that this page has entries of a bucket
+        /// Also check that this page holds bucket entries
         #[arg(
             long,
             value_name = "PAGE",
@@ -96,7 +96,7 @@ Examples:
         )]
         from_page: u64,
     },
-    /// Show how many pages the buckets have, and how full these are
+    /// Show how many pages the buckets use, and how full the pages are
     #[command(after_help = "\
 Examples:
   etcdutl bbolt stats backup.db
@@ -188,8 +188,7 @@ impl BboltCommand {
                 let key = parse_format.decode(key)?;
                 let path: Vec<_> = path.iter().map(|it| it.to_string_lossy().into()).collect();
                 let value = bucket(&path)?.get(&key).map_err(damaged)?;
-                let value =
-                    value.ok_or_else(|| Error::failed("the bucket does not have the key"))?;
+                let value = value.ok_or_else(|| Error::failed("the key is not in the bucket"))?;
                 Box::new(once(Ok(format.encode(value))))
             }
             Self::Check { from_page, .. } => match pages::check(database, *from_page) {

@@ -12,9 +12,9 @@ use crate::naming;
 /// URLs that no peer can reach.
 pub fn parse(list: &str) -> Result<Vec<String>> {
     if list.is_empty() {
-        return Err(
-            Error::usage("--peer-urls is missing").etcdctl_message("member peer urls not provided")
-        );
+        let hint = "specify the URL at which the other members can reach this member, for example --peer-urls http://10.0.0.4:2380";
+        let error = Error::usage("--peer-urls is missing").hint(hint);
+        return Err(error.etcdctl_message("member peer urls not provided"));
     }
     let urls = list.split(',').map(|url| match mistake(url.trim()) {
         None => Ok(url.to_owned()),
@@ -114,6 +114,13 @@ fn form_mistake(url: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn missing_urls_get_a_hint_with_an_example() {
+        let error = parse("").unwrap_err();
+        let hint = error.hint_text().unwrap();
+        assert!(hint.contains("--peer-urls http://"), "{hint}");
+    }
 
     #[test]
     fn invalid_urls_are_refused_with_the_message_of_etcdctl() {

@@ -77,7 +77,7 @@ impl SurvivorFiles {
         }
         if log.last_index < applied.index && damage.is_none() {
             reporter.warn_always(&format!(
-                "the write-ahead log ends at entry {}, before the database: it may have lost later writes, too",
+                "the write-ahead log ends at entry {}, which is behind the database: later writes may also have been lost",
                 log.last_index
             ));
         }
@@ -208,7 +208,7 @@ fn read_database(
     if path.metadata().is_err_and(|it| it.kind() == ErrorKind::NotFound) {
         let error = Error::usage(format!("{shown} has no etcd database"));
         let error = error.hint(
-            "specify the directory that etcd uses as --data-dir, on a machine whose disk has survived",
+            "specify the directory that etcd uses as --data-dir, on a machine whose disk is intact",
         );
         return Err(wrong_level(data_dir).unwrap_or(error));
     }
@@ -247,7 +247,7 @@ fn usable_end(log: &LogContent, applied: &Applied) -> (u64, Option<String>) {
         let start = log.start_index;
         (index, Some(format!("its entries up to {start} are missing")))
     } else if terms.is_some_and(|(logged, stored)| logged != stored) {
-        (index, Some("that entry has another term in the database".to_owned()))
+        (index, Some("that entry has a different term in the database".to_owned()))
     } else {
         let damage = log.damage.as_ref().or(log.early_end.as_ref());
         (log.last_index.max(index), damage.map(ToString::to_string))
@@ -332,8 +332,8 @@ fn describe(request: &[u8]) -> Option<String> {
         }
         Action::GrantLease { id, .. } => format!("grant lease {id:x}"),
         Action::RevokeLease(id) => format!("revoke lease {id:x}"),
-        Action::RaiseAlarm(_) | Action::DisarmAlarm(_) => "a change of an alarm".to_owned(),
-        Action::SetAuth(_) | Action::ChangeAuth => "a change of users or roles".to_owned(),
+        Action::RaiseAlarm(_) | Action::DisarmAlarm(_) => "an alarm change".to_owned(),
+        Action::SetAuth(_) | Action::ChangeAuth => "a change to users or roles".to_owned(),
         Action::Other | Action::None => return None,
     })
 }

@@ -64,7 +64,7 @@ async fn ask_peer_port(member: &Member, connector: &Connector) -> Option<Sightin
     for (url, port) in connector.ask_each_within(deadline, &urls, probe).await {
         match port {
             PeerPort::Responds => {
-                return Some(Sighting::Member(url, "its peer port responds".to_owned()));
+                return Some(Sighting::Member(url, "its peer port is responding".to_owned()));
             }
             PeerPort::Silent(reason) => {
                 let name = if member.name.is_empty() { &url } else { &member.name };

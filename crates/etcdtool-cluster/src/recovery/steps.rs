@@ -80,9 +80,9 @@ impl Site<'_> {
         let start =
             start_command(new, &[], self.old_member(), directories.data_dir, directories.wal_dir);
         let purpose = if self.is_in_place() {
-            "start it, with this command or as before"
+            "start it, either with this command or the way you did before"
         } else {
-            "start it on the new directory"
+            "start it with the new data directory"
         };
         let prefix = owner.map(Owner::words).unwrap_or_default();
         let start = RecoveryStep::new(new, purpose, line(&[prefix, start].concat()));
@@ -134,9 +134,9 @@ impl Site<'_> {
             }
 
             let purpose = if member.is_learner {
-                "let it join again; this makes the old learner a voter"
+                "rejoin the cluster; this turns the former learner into a voter"
             } else {
-                "let it join again, before or after the others"
+                "rejoin the cluster; the members can do this in any order"
             };
             steps.push(RecoveryStep::new(member, purpose, replace.render(self.flags)));
         }

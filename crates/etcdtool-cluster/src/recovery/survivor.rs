@@ -218,7 +218,7 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     };
     // `max_by_key` returns the last maximum, so reverse the order to get the first one.
     let best = survivors.iter().rev().max_by_key(rank);
-    best.ok_or_else(|| Error::usage("the reports do not list any member"))
+    best.ok_or_else(|| Error::usage("the reports do not list any members"))
 }
 
 fn check_one_cluster(survivors: &[Survivor]) -> Result<()> {
@@ -228,7 +228,7 @@ fn check_one_cluster(survivors: &[Survivor]) -> Result<()> {
         let one = one.label();
         let other = other.label();
         let error = Error::usage(format!("{one} and {other} belong to different clusters"));
-        return Err(error.hint("one of them may have been recovered or restored already"));
+        return Err(error.hint("one of them may already have been recovered or restored"));
     }
     Ok(())
 }
@@ -243,7 +243,7 @@ fn check_one_timeline(survivors: &[Survivor]) -> Result<()> {
             let message =
                 format!("{} and {} have different timelines", describe(one), describe(other));
             return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-                "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each: recover the right one, without the other as an argument",
+                "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each; recover the right one, and do not pass the other one as an argument",
                 Suggestion::local("ls --from")
             )));
         }

@@ -30,33 +30,33 @@ use crate::settings::table;
 
 const EXAMPLES: &str = "\
 Examples:
-  # On each survivor, and then on any machine: which one has the most writes?
+  # Save a report on each survivor, then find the one with the most writes
   etcdtool member recover /var/lib/etcd --dry-run -o json > m1.json
   etcdtool member recover m1.json m2.json --dry-run
   # On that survivor only
   etcdtool member recover /var/lib/etcd --in-place
 
-Stop etcd on all machines first. The output has the commands that start the
-member and add the others again.
+Stop etcd on all machines first. The output lists the commands to start the
+member and to add the others back.
 
-Exit code 5 if etcd runs on the directory, if another member responds, if the
-endpoints show a quorum, if another survivor has more writes or another
-timeline, or if the member has keys of the v2 API; 6 if a file is damaged.";
+Exit code 5 if etcd is using the directory, if another member responds, if the
+endpoints report a quorum, if another survivor has more writes or a different
+timeline, or if the member has v2 API keys; 6 if a file is damaged.";
 
 const UNIDENTIFIED: &str = "the write-ahead log does not show which member this is";
 
-/// Rebuild a cluster that lost its majority from a surviving member
+/// Rebuild a cluster from a surviving member if its majority is lost
 ///
 /// It creates a single-voter cluster with every write in the member's database and write-ahead log.
-/// The cluster has a new ID, so that no old member can join, and a raised revision, so that watches
-/// fail instead of missing a write.
+/// The cluster gets a new ID, so that old members cannot join it. Its revision is raised, so that
+/// watches fail instead of missing writes.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RecoverArgs {
     /// Data directory of the survivor
     #[arg(value_name = "DATA_DIR", value_hint = clap::ValueHint::AnyPath)]
     survivor: PathBuf,
-    /// Other survivors to compare: directories, or the JSON of dry runs
+    /// Other survivors to compare: data directories or dry-run JSON reports
     #[arg(value_name = "OTHER", value_hint = clap::ValueHint::AnyPath)]
     others: Vec<PathBuf>,
     /// Directory of the survivor's write-ahead log, if etcd runs with --wal-dir
@@ -64,13 +64,13 @@ pub struct RecoverArgs {
     wal_dir: Option<PathBuf>,
     /// Drop the entries after INDEX [default: keep all]
     ///
-    /// The dry run names the last entry that is known to be committed. A later write may already
+    /// A dry run shows the last entry that is known to be committed. A later write may already
     /// have been confirmed to a client.
     #[arg(long, value_name = "INDEX")]
     until_index: Option<u64>,
     /// etcd binary for the recovery, or its directory [default: etcd in PATH]
     ///
-    /// It must have the cluster's version, and is needed only if the database lacks some writes.
+    /// It must match the cluster's version, and is needed only if the database is missing writes.
     #[arg(long, value_name = "PATH", default_value = "etcd", hide_default_value = true)]
     etcd: PathBuf,
     /// Replace the survivor's data, and keep the old data in member.old
@@ -87,8 +87,8 @@ pub struct RecoverArgs {
     peer_urls: Option<String>,
     /// Continue even if servers respond at URLS, separated by commas
     ///
-    /// Use it for a server of another cluster, or to make a copy that no client will use. Give each
-    /// URL as the error shows it.
+    /// Use it if a server belongs to another cluster, or to make a copy that no client will use.
+    /// Specify each URL as it appears in the error.
     #[arg(long, value_name = "URLS", value_delimiter = ',')]
     ignore_endpoints: Vec<String>,
     /// Go ahead even if this is the only member, or if v2 API keys are dropped
@@ -135,17 +135,18 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     if is_report {
         let message = format!("{} is a file", args.survivor.display());
         return Err(Error::usage(message).hint(
-            "specify the survivor's data directory first; only --dry-run compares reports alone",
+            "specify the survivor's data directory first; comparing only reports requires --dry-run",
         ));
     }
 
-    let data_dir = &absolute(&args.survivor).context("cannot make the survivor's path absolute")?;
+    let data_dir =
+        &absolute(&args.survivor).context("cannot determine the survivor's absolute path")?;
     let wal_dir = args
         .wal_dir
         .as_deref()
         .map(absolute)
         .transpose()
-        .context("cannot make --wal-dir absolute")?;
+        .context("cannot determine the absolute path of --wal-dir")?;
     let old = Directories { data_dir, wal_dir: wal_dir.as_deref() };
     let in_place = if args.in_place && !is_dry_run {
         Some(InPlace::open(data_dir, old.wal_dir, reporter)?)
@@ -190,7 +191,7 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     let cluster = new_cluster(args, &files)?;
     if !files.is_identified() {
         reporter.warn_always(&format!(
-            "{UNIDENTIFIED}, so the steps add each old member again: skip the steps of the member that ran on this directory"
+            "{UNIDENTIFIED}, so the steps add back every old member: skip the steps for the member that used this directory"
         ));
     }
     let target = match in_place {
@@ -222,12 +223,14 @@ fn check_needs_recovery(
     if let LogVerdict::Damaged(reason) | LogVerdict::Unknown(reason) =
         LogCheck::run(old.data_dir, old.wal_dir).verdict
     {
-        reporter.status(&format!("{name} is the only member, but needs a recovery: {reason}"));
+        reporter.status(&format!("{name} is the only member, but needs to be recovered: {reason}"));
         return Ok(());
     }
-    let message = format!("{name} is the only member, and needs no recovery; nothing was changed");
+    let message = format!(
+        "{name} is the only member, and does not need to be recovered; nothing was changed"
+    );
     Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-        "start it as it is. After a recovery, `{}` has the steps that add the other members; --force gives it a new cluster ID anyway",
+        "start it as it is. If you have already recovered it, see `{}` for how to add the other members; --force gives it a new cluster ID anyway",
         Suggestion::local("help lost-majority")
     )))
 }
@@ -236,7 +239,7 @@ fn compare(survivors: Vec<Survivor>, reporter: &Reporter) -> Result<MemberRecove
     let output = MemberRecoverOutput::of_survivors(survivors)?;
     if recovery::are_quorum(&output.survivors) {
         reporter.warn_always(
-            "these survivors are a quorum: if all of them can start, the cluster needs no recovery",
+            "these survivors form a quorum: if all of them can start, the cluster does not need to be recovered",
         );
     }
 
@@ -252,7 +255,7 @@ fn compare(survivors: Vec<Survivor>, reporter: &Reporter) -> Result<MemberRecove
     let corruption = recovery::corruption(&output.survivors);
     if corruption.has_alarm() {
         reporter.warn_always(&message!(
-            "any survivor may have wrong values, because the alarm CORRUPT was raised: {}. `{}` shows the keys that differ from another survivor or from a backup; to recover a survivor that is not ranked best, give only its directory",
+            "any survivor may have wrong values, because the CORRUPT alarm was raised: {}. `{}` shows the keys that differ from another survivor or from a backup; to recover from a survivor other than the best one, pass only its directory",
             corruption.caveat(),
             Suggestion::local("diff").arg("DATA_DIR").arg("OTHER")
         ));
@@ -282,7 +285,7 @@ fn check_v2_keys(old: Directories<'_>, is_forced: bool, reporter: &Reporter) -> 
     if !found.is_ok_and(|it| it.in_snapshot || it.has_logged_keys) {
         return Ok(());
     }
-    let danger = "the member has data of the v2 API, which a recovery drops";
+    let danger = "the member has v2 API data, which a recovery would drop";
     Refusal::new(danger, "to keep it, start etcd with its own --force-new-cluster")
         .unless_forced(is_forced, reporter)
 }
@@ -294,7 +297,7 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
     }
     let message = format!("{} is a better survivor; nothing was changed", best.label());
     let hint = format!(
-        "run the command there, with {}; to continue without its writes, leave it out of the arguments",
+        "run the command on that member's machine, with {}; to continue without its writes, remove it from the arguments",
         printable(best.data_dir.as_bytes())
     );
     Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
@@ -321,7 +324,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             Sighting::Quorum(endpoint) if !args.ignore_endpoints.contains(&endpoint) => {
                 let message = format!("the cluster at {endpoint} has a quorum; nothing was changed");
                 return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-                    "a recovery would create a second cluster. If that cluster has your keys, start this member again. If its members have bootstrapped it again without their data, stop them first. `{}` compares the keys; --ignore-endpoints with that URL is for another cluster, or for a copy that no client will use",
+                    "a recovery would create a second cluster. If that cluster has your keys, start this member again. If its members started without their data and bootstrapped a new cluster, stop them first. `{}` compares the keys. If it is an unrelated cluster, or you are making a copy that no client will use, pass that URL to --ignore-endpoints",
                     Suggestion::on_cluster("diff").bytes(args.survivor.as_os_str().as_encoded_bytes())
                 )));
             }
@@ -334,7 +337,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
                 let message = format!("the member at {endpoint} is running; nothing was changed");
                 let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);
                 return Err(error.hint(
-                    "with the flags for TLS and log-in, the command checks whether it has a quorum. If it has none, stop it, and compare it as a survivor; --ignore-endpoints with that URL is for a server that is not an old member",
+                    "pass the TLS and login flags, so that the command can check whether the member has a quorum. If it does not, stop it and include it in the comparison of survivors. If the server is not an old member, pass that URL to --ignore-endpoints",
                 ));
             }
             Sighting::Silent(name, reason) => cx.reporter().warn_always_once(&format!(
@@ -342,7 +345,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
                 printable(name.as_bytes())
             )),
             Sighting::Member(endpoint, reason) | Sighting::Server(endpoint, reason) => cx.reporter().warn_always_once(&format!(
-                "a server responds at {endpoint} ({reason}): if it is an old member, stop it first, and compare it as a survivor"
+                "a server is responding at {endpoint} ({reason}): if it is an old member, stop it first and include it in the comparison of survivors"
             )),
         }
     }
@@ -363,7 +366,7 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
             let hint = format!("pass the member's old name with --name; the files list: {names}");
             return Err(Error::usage(UNIDENTIFIED).hint(hint));
         }
-        let message = format!("the files do not list the member {}", files.survivor.id);
+        let message = format!("the files do not list member {}", files.survivor.id);
         return Err(Error::usage(message).hint(
             "the member was removed, or had not caught up, so it may be missing many writes; use --name and --peer-urls to recover from it anyway",
         ));
@@ -378,7 +381,7 @@ fn new_directory(args: &RecoverArgs, cluster: &NewCluster, reporter: &Reporter) 
     let name = cluster.members().first().map_or("", |member| &member.name);
     let default = || format!("{}.etcd", name.replace(['/', '\\'], "_")).into();
     let path = absolute(args.data_dir.clone().unwrap_or_else(default))
-        .context("cannot make --data-dir absolute")?;
+        .context("cannot determine the absolute path of --data-dir")?;
     check_empty(&path)?;
     if let Some(note) = unfinished_restore_note([path.as_path()]) {
         reporter.status(&note);

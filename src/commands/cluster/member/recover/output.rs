@@ -14,8 +14,8 @@ use crate::output::{Cell, Id, Output, Table, Text, table};
 
 /// How many of a survivor's uncommitted writes the plain output lists.
 const MAX_LISTED: usize = 20;
-const NOT_KNOWN: &str = "this command cannot check that the other members are stopped: keep them stopped, because clients could use the old cluster beside the new one";
-const NOT_COMPARED: &str = "if another member still has its files, and you have not compared them with --dry-run, they can have later writes";
+const NOT_KNOWN: &str = "this command cannot check that the other members are stopped: keep them stopped, or clients could use the old cluster alongside the new one";
+const NOT_COMPARED: &str = "if another member still has its files and you have not compared them with --dry-run, they may contain newer writes";
 
 /// The output of `member recover`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -108,7 +108,7 @@ impl MemberRecoverOutput {
         }
         if survivor.is_named_by_alarm(&self.survivors) {
             lines.push(
-                "  etcd has raised the alarm CORRUPT for it: its values can be wrong".to_owned(),
+                "  etcd has raised the CORRUPT alarm for it: its values may be wrong".to_owned(),
             );
         }
         for known in &survivor.alarms {
@@ -116,10 +116,10 @@ impl MemberRecoverOutput {
                 // The survivor's own alarm is reported above.
                 (AlarmKind::Corrupt, id) if id == survivor.id => {}
                 (AlarmKind::Corrupt, Id(0)) => lines.push(
-                    "  alarm CORRUPT for an unknown member: compare the values of the survivors first"
+                    "  CORRUPT alarm for an unknown member: compare the survivors' values first"
                         .to_owned(),
                 ),
-                (alarm, id) => lines.push(format!("  alarm {alarm} for the member {id}")),
+                (alarm, id) => lines.push(format!("  {alarm} alarm for member {id}")),
             }
         }
 

@@ -23,10 +23,10 @@ use crate::commands::maintenance::snapshot::restore::{cancellable, explain, owne
 use crate::output::Id;
 use crate::settings::context::Context;
 
-const WHERE_TO_GET_ETCD: &str = "use --etcd PATH to specify the etcd binary. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` shows the program; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";
+const WHERE_TO_GET_ETCD: &str = "use --etcd PATH to specify the etcd binary. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` finds the binary; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";
 
 const TLS_FLAGS: &str =
-    "add the TLS flags of the old member to the etcd command, such as --peer-cert-file";
+    "add the old member's TLS flags, such as --peer-cert-file, to the etcd command";
 
 /// Where the new data is written.
 pub(super) enum Target {
@@ -48,8 +48,9 @@ pub(super) async fn etcd_if_needed<'a>(
     let spec = Spec::single(program.to_owned(), START_TIMEOUT);
     spec.check().map_err(|error| {
         let version = files.version.map(|it| format!(" {it}")).unwrap_or_default();
-        let about =
-            format!("etcd{version} must apply the writes that are only in the write-ahead log");
+        let about = format!(
+            "etcd{version} is needed to apply the writes that are only in the write-ahead log"
+        );
         error.about(&about).hint(WHERE_TO_GET_ETCD)
     })?;
     let version = check_version(&spec, files.version).await?;
@@ -87,7 +88,7 @@ pub(super) async fn run(
         .members()
         .first()
         .cloned()
-        .ok_or_else(|| Error::failed("the cluster has no member"))?;
+        .ok_or_else(|| Error::failed("the cluster has no members"))?;
     let source = replayed.as_ref().map_or(&*files.database, |it| &it.file);
     let content = Content::of(source, old.data_dir, cx.reporter())?;
     let bump = Bump::rising(content.revision).revisions;
@@ -111,7 +112,8 @@ pub(super) async fn run(
     }
     if data_dir != old.data_dir {
         notes.push(
-            "the old data is unchanged: etcd needs the new --data-dir, and no --wal-dir".into(),
+            "the old data is unchanged: start etcd with the new --data-dir, and without --wal-dir"
+                .into(),
         );
     }
 
@@ -202,18 +204,18 @@ fn notes(
     starts_etcd: bool,
 ) -> Vec<Message> {
     let mut notes = vec![Message::from(
-        "writes that only lost members had are missing: restart the clients, and for Kubernetes the API servers first",
+        "writes that reached only the lost members are gone, so restart the clients; for Kubernetes, restart the API servers first",
     )];
     if !named.is_empty() {
         notes.push(
-            "the commands assume that the other members have their directories where this one has, with their own name in place of its name: check the paths"
+            "check the paths: the commands assume that the other members use the same directories as this one, with the member name replaced by their own"
                 .into(),
         );
     }
 
     let is_local = |urls: &[String]| !urls.is_empty() && urls.iter().all(|url| is_loopback(url));
     if is_local(&member.client_urls) && !is_local(&member.peer_urls) {
-        notes.push("the survivor serves clients only on its own machine: give it a client URL that the others reach, and use that as --endpoints".into());
+        notes.push("the survivor serves clients only on its own machine: give it a client URL that the others can reach, and use that as --endpoints".into());
     }
 
     let mut urls = member.peer_urls.iter().chain(&member.client_urls);
@@ -231,13 +233,16 @@ fn notes(
 
     if content.has_alarms {
         let list = Suggestion::on_cluster("alarm list");
-        notes.push(message!("the data has an alarm, which can forbid writes: see `{}`", list));
+        notes.push(message!(
+            "the recovered data has an active alarm, which may block writes: see `{}`",
+            list
+        ));
     }
     for member in unnamed {
         let urls = member.peer_urls.join(",");
         notes.push(
             format!(
-                "the member at {} had never started, and is left out",
+                "the member at {} was never started, so it is skipped",
                 printable(urls.as_bytes())
             )
             .into(),

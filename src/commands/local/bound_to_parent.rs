@@ -8,7 +8,7 @@ use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::{Error, Result};
 
-/// Run a program that ends with the process that started it
+/// Run a program that is killed when its parent process exits
 #[derive(Args, Clone, Debug)]
 #[command(hide = true)]
 pub struct BoundToParentArgs {
@@ -60,7 +60,7 @@ fn bind(args: &BoundToParentArgs) -> io::Result<()> {
     if getppid().is_some_and(|now| now.as_raw_pid().cast_unsigned() == args.parent) {
         return Ok(());
     }
-    Err(io::Error::other("the process that started this one has ended"))
+    Err(io::Error::other("the parent process has exited"))
 }
 
 /// Does nothing, because only Linux has a parent death signal.

@@ -10,7 +10,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool options";
 
-/// Show the flags that all commands have
+/// Show the flags common to all commands
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct OptionsArgs {}

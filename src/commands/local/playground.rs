@@ -30,10 +30,10 @@ Examples:
 
 /// Start a local cluster of real etcd members
 ///
-/// It runs until Ctrl-C, or until COMMAND ends, which gets ETCDTOOL_* and ETCDCTL_* variables for
-/// the cluster; the current context does not apply to it. `kill $PLAYGROUND_M3_PID` stops the
-/// member m3; the others keep running. Members listen on 127.0.0.1 only. There, every user of the
-/// machine can connect, unless --tls or --auth is given.
+/// It runs until you press Ctrl-C or COMMAND exits. COMMAND gets ETCDTOOL_* and ETCDCTL_* variables
+/// for the cluster; the current context does not apply to it. `kill $PLAYGROUND_M3_PID` stops
+/// member m3; the others keep running. Members listen only on 127.0.0.1, but any user of this
+/// machine can connect unless you pass --tls or --auth.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PlaygroundArgs {
@@ -65,7 +65,7 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
             }
         };
         let endpoints = cluster.endpoints().join(", ");
-        note(&format!("the cluster runs at {endpoints}"));
+        note(&format!("the cluster is running at {endpoints}"));
         let ran =
             playground::run_command(&cluster, &args.command, &mut signals, cx.reporter()).await;
         note("stopping the cluster");

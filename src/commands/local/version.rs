@@ -81,7 +81,7 @@ impl Output for VersionOutput {
             Some(ServerVersion { endpoint, version }) => {
                 writeln!(out, "server version: {version} at {endpoint}")
             }
-            None => writeln!(out, "server version: unknown, none answered"),
+            None => writeln!(out, "server version: unknown, no server responded"),
         }
     }
 

@@ -48,7 +48,7 @@ pub struct Ended {
 
 impl fmt::Display for Ended {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} has ended: {}", self.name, self.status)
+        write!(f, "{} has exited: {}", self.name, self.status)
     }
 }
 
@@ -142,8 +142,8 @@ impl Cluster {
         let (index, problem) = tokio::select! {
             biased;
             ended = self.processes.next_ended() => match ended? {
-                Some((index, status)) => (index, format!("ended while it was starting: {status}")),
-                None => bail!("all members have ended"),
+                Some((index, status)) => (index, format!("exited during startup: {status}")),
+                None => bail!("all members have exited"),
             },
             ready = time::timeout_at(deadline, all_ready) => match ready {
                 Ok(()) => return Ok(()),
@@ -180,7 +180,7 @@ impl Cluster {
     pub async fn enable_auth(&mut self, client: &mut etcd_client::AuthClient) -> Result<()> {
         if let Some(password) = &self.password {
             let enabled = auth::enable(client, password).await;
-            enabled.context("cannot turn authentication on")?;
+            enabled.context("cannot enable authentication")?;
             self.wait_until_healthy(Instant::now() + self.start_timeout).await?;
         }
         Ok(())

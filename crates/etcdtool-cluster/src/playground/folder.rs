@@ -53,7 +53,7 @@ impl Folder {
             return Ok((folder, ports::choose(spec)?));
         };
         let opened = Self::open_kept(&std::path::absolute(root)?, spec);
-        opened.with_context(|| format!("cannot use {} as data directory", root.display()))
+        opened.with_context(|| format!("cannot use {} as the data directory", root.display()))
     }
 
     fn open_kept(root: &Path, spec: &Spec) -> Result<(Self, Vec<Ports>)> {

@@ -26,7 +26,7 @@ pub(super) fn choose(spec: &Spec) -> Result<Vec<Ports>> {
     if let Some(base) = spec.base_port {
         let ports = from(base, spec.size)?;
         check_free(&ports).map_err(|error| {
-            error.hint("choose other ports with --base-port, or leave it out for free ones")
+            error.hint("choose other ports with --base-port, or omit that flag to use free ports")
         })?;
         return Ok(ports);
     }
@@ -36,7 +36,7 @@ pub(super) fn choose(spec: &Spec) -> Result<Vec<Ports>> {
             return Ok(ports);
         }
     }
-    Err(Error::failed("found no free ports on 127.0.0.1")
+    Err(Error::failed("cannot find free ports on 127.0.0.1")
         .hint("choose the first port with --base-port"))
 }
 
@@ -49,7 +49,8 @@ fn from(base: u16, size: usize) -> Result<Vec<Ports>> {
         .collect();
     if base == 0 || ports.len() < size {
         let last = usize::from(u16::MAX) + 1 - 2 * size;
-        let message = format!("--base-port for {size} members has to be 1 to {last}, not {base}");
+        let message =
+            format!("--base-port for {size} members must be between 1 and {last}, not {base}");
         return Err(Error::usage(message));
     }
     Ok(ports)
@@ -61,7 +62,7 @@ pub(super) fn check_free(ports: &[Ports]) -> Result<()> {
         for (port, purpose) in [(client, "client"), (peer, "peer")] {
             if let Err(error) = TcpListener::bind((Ipv4Addr::LOCALHOST, *port)) {
                 let reason = match error.kind() {
-                    io::ErrorKind::AddrInUse => "it is taken".to_owned(),
+                    io::ErrorKind::AddrInUse => "it is already in use".to_owned(),
                     _ => error.to_string(),
                 };
                 return Err(Error::failed(format!(

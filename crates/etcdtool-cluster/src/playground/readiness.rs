@@ -39,7 +39,7 @@ impl Probe {
             match time::timeout(ANSWER_TIMEOUT, self.get(port, path)).await {
                 Ok(Ok(())) => return,
                 Ok(Err(error)) => *reason = format!("{error:#}"),
-                Err(_) => "it doesn't answer".clone_into(reason),
+                Err(_) => "it is not responding".clone_into(reason),
             }
             time::sleep(INTERVAL).await;
         }

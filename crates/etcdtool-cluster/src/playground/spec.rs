@@ -33,7 +33,7 @@ pub struct Spec {
     /// First port; each member uses two [default: free ports]
     #[arg(long, value_name = "PORT")]
     pub base_port: Option<u16>,
-    /// Flag for every member, as in --etcd-arg=--quota-backend-bytes=16777216
+    /// Flag for all members, like --etcd-arg=--quota-backend-bytes=16777216
     #[arg(long, value_name = "FLAG")]
     pub etcd_arg: Vec<OsString>,
     /// The time for all members to become ready.

@@ -15,10 +15,10 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool config import-env staging && etcdtool config use staging
 
-Passwords and tokens are not stored: password-file, password-command or auth-jwt-token-file name
-their source.";
+Passwords and tokens are not stored. To supply them, set password-file, password-command or
+auth-jwt-token-file.";
 
-/// Create a context from the variables ETCDTOOL_* and ETCDCTL_*
+/// Create a context from the ETCDTOOL_* and ETCDCTL_* variables
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportEnvArgs {
@@ -37,7 +37,7 @@ pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     let found = found(cx)?;
     if found.is_empty() {
-        return Err(Error::usage("there is no environment variable to import")
+        return Err(Error::usage("there are no environment variables to import")
             .hint("set ETCDTOOL_ENDPOINTS, for example"));
     }
     let path = file(cx)?;

@@ -27,12 +27,12 @@ Examples:
   sudo etcdtool config import-kube
   etcdtool config import-kube prod --via ssh://admin@node1
 
-The flags of the running API server have the endpoints, the certificates and the key prefix. Without
-an API server, the files of kubeadm, k3s, rke2, kops and OpenShift are used. Usually only root may
-read them. With --via they stay on the node: each command reads them there, with sudo if necessary.
-The command tries the new context, and warns if it does not work.";
+The endpoints, certificates and key prefix come from the running API server's flags or, without an
+API server, from the files of kubeadm, k3s, rke2, kops or OpenShift. Usually only root can read the
+files. With --via they stay on the node: each command reads them there, with sudo if necessary.
+The command tests the new context, and warns if it does not work.";
 
-/// Create a context for the etcd of Kubernetes, on this machine or through --via
+/// Create a context for a Kubernetes cluster's etcd, locally or through --via
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportKubeArgs {
@@ -53,7 +53,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
                 "import-kube needs the files of a control plane node: use --via ssh://NODE",
             );
             return Err(error.hint(message!(
-                "for an etcd in pods: `{}`",
+                "if etcd runs in pods, use `{}`",
                 Suggestion::on_config("config set")
                     .arg(&args.name)
                     .arg(format!("via={}", tunnel.via()))
@@ -97,7 +97,8 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     }
 
     if let Err(error) = Box::pin(try_context(name, cx)).await {
-        let mut warning = message!("the context is saved, but does not work now: {error}");
+        let mut warning =
+            message!("the context was saved, but is not working at the moment: {error}");
         if let Some(hint) = error.hint_message() {
             warning = Message::join([warning, hint.clone()], "; ");
         }
@@ -105,7 +106,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
         // k3s has no API server process whose flags would reveal kine, so mention it as a possible
         // cause.
         if tunnel.is_some() && error.kind() == Kind::Unreachable && !access.is_of_server {
-            cx.reporter().warn_always("a cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches");
+            cx.reporter().warn_always("a cluster on kine, such as k3s with SQLite, has only a Unix socket, which cannot be reached through a tunnel");
         }
     }
 
@@ -146,7 +147,7 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
             .await?;
     if reader.is_empty().await? {
         cx.reporter().warn_always(&format!(
-            "the context is saved, but etcd has no Kubernetes objects below {}",
+            "the context was saved, but etcd has no Kubernetes objects under {}",
             reader.prefix()
         ));
     }
@@ -157,8 +158,9 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
         for (endpoint, answer) in answers.await {
             if let Err(error) = answer {
                 let reason = error.reason();
-                cx.reporter()
-                    .warn_always(&format!("the endpoint {endpoint} does not work now: {reason}"));
+                cx.reporter().warn_always(&format!(
+                    "the endpoint {endpoint} is not working at the moment: {reason}"
+                ));
             }
         }
     }
@@ -212,7 +214,7 @@ async fn settings_on_host(
                 cx.reporter().detail(&error.reason())
             }
             Err(error) => cx.reporter().warn(&format!(
-                "encryption-config is left out, so encrypted objects cannot be read: {error}"
+                "encryption-config was omitted, so encrypted objects cannot be read: {error}"
             )),
         }
     }
@@ -235,8 +237,10 @@ fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
             Suggestion::on_config("config set").arg(name).words("endpoints=https://10.0.0.1:2379 cacert=/path/ca.crt cert=/path/client.crt key=/path/client.key")
         ));
     }
-    let endpoints: Vec<_> =
-        found.iter().map(|access| format!("{} by {}", access.endpoints, access.origin)).collect();
+    let endpoints: Vec<_> = found
+        .iter()
+        .map(|access| format!("{} (from {})", access.endpoints, access.origin))
+        .collect();
     let message = format!("there are several clusters here: {}", endpoints.join(" and "));
     Error::usage(message)
         .hint(message!("choose one with `{}`", Suggestion::on_config("config set")))

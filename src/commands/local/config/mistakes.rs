@@ -58,7 +58,7 @@ pub(super) fn missing_files(
     }
 
     let warning = format!(
-        "relative paths are looked up in {}, which lacks {}{remarks}",
+        "relative paths are looked up in {}, which does not contain {}{remarks}",
         directory.display(),
         joined_with_and(&missing)
     );

@@ -82,7 +82,8 @@ fn unstored_flags(name: &str, cx: &Context) -> Option<Error> {
 
     let flags: Vec<_> = given.iter().map(|it| format!("--{}", it.name)).collect();
     let flags = joined_with_and(&flags);
-    let error = Error::usage(format!("flags are not stored, so the context does not get {flags}"));
+    let error =
+        Error::usage(format!("flags are not stored, so {flags} would not be saved in the context"));
     given.retain(|it| it.sources.config_file);
     if given.is_empty() {
         return Some(error.hint(format!("remove {flags}")));
@@ -91,7 +92,7 @@ fn unstored_flags(name: &str, cx: &Context) -> Option<Error> {
     for key in given {
         set = set.arg(format!("{}=VALUE", key.name));
     }
-    Some(error.hint(message!("write settings as KEY=VALUE, as in `{}`", set)))
+    Some(error.hint(message!("write settings as KEY=VALUE, for example `{}`", set)))
 }
 
 /// Warns if a variable keeps commands from using the `current` context.
@@ -102,7 +103,7 @@ fn warn_of_overriding_variable(current: &str, cx: &Context) {
         };
         if setting != table::CONTEXT || found.value != current {
             return cx.reporter().warn(&format!(
-                "{} has priority over the current context: unset it, or specify the context with --context",
+                "{} takes precedence over the current context: unset it, or specify the context with --context",
                 found.name
             ));
         }

@@ -20,16 +20,16 @@ Examples:
   etcdtool config set prod endpoint-map=10.0.0.1:2379=127.0.0.1:12379
   etcdtool config set prod dial-timeout=   # removes it
 
-The keys have the names of the flags. Paths are relative to the directory of the config file.";
+The keys are named after the flags. Paths are relative to the config file's directory.";
 
-/// Set keys of a context, and create it if necessary
+/// Change a context's settings, creating it if necessary
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct SetArgs {
     /// Name of the context
     #[arg(add = Candidates::Contexts)]
     name: String,
-    /// Setting with the name and value of a flag; an empty value removes it
+    /// A flag's name and value; an empty value removes the setting
     #[arg(required = true, value_name = "KEY=VALUE")]
     settings: Vec<String>,
 }
@@ -68,7 +68,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
         && !context.is_empty()
     {
         cx.reporter().status(&format!(
-            "this context will keep using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true the current one"
+            "this context will keep using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true always uses the current one"
         ));
     }
 
@@ -137,7 +137,7 @@ async fn kube_record(
     let server = match api_server(&context).await {
         ApiServer::Known(server) => server,
         ApiServer::NoContext | ApiServer::Unknown => {
-            cx.reporter().warn(&format!("kubectl shows no API server for its context {context}, so only that name is recorded"));
+            cx.reporter().warn(&format!("kubectl does not report an API server for its context {context}, so only that name is recorded"));
             String::new()
         }
     };

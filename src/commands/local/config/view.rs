@@ -12,7 +12,7 @@ Examples:
   etcdtool config view
   etcdtool config view --context prod -o json";
 
-/// Show the settings of all contexts, or of the one that --context names
+/// Show the settings of all contexts, or of the one given by --context
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ViewArgs {}

@@ -25,7 +25,7 @@ A topic is a page of the manual, or a part of one. If a command has the same nam
 /// The width of a page in a pipe.
 const WIDTH: usize = 100;
 
-/// Show the help of a command, or a page of the manual
+/// Show help for a command, or a page of the manual
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct HelpArgs {

@@ -90,15 +90,14 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
     // server/auth/store.go, `ErrUserNotFound`). It has no row in the client's `refusals.rs`,
     // because that would change the exit codes of other commands.
     if error.reason().contains("auth: user not found") {
-        let hint =
-            "the client certificate's common name is no user: use another certificate, or --user";
+        let hint = "the client certificate's common name is not an etcd user: use another certificate, or pass --user";
         return Some(error.hint(hint));
     }
     if error.kind() == Kind::Refused {
         return Some(error);
     }
     if !error.is(ServerError::FutureRevision) && !error.is(ServerError::Kine) {
-        let whether = "this user has the permission for all steps";
+        let whether = "this user has permission for all steps";
         connection.reporter().warn_of_failed_check(whether, &error);
     }
     None

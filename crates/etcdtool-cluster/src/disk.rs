@@ -28,7 +28,7 @@ impl DiskCheck {
     /// Appends to a preallocated file in `directory` and syncs after each write, for about `limit`
     /// at most.
     pub async fn run(directory: &Path, limit: Duration) -> Result<Self> {
-        let cannot_write = format!("cannot write in {}", directory.display());
+        let cannot_write = format!("cannot write to {}", directory.display());
         let failed = |error: Error, why| error.local_cause(system_reason(&why));
         // Use a named file, because some file systems skip syncing a deleted file.
         let folder = TemporaryFolder::create(directory, "etcdtool-check-disk-")

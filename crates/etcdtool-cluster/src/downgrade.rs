@@ -9,8 +9,7 @@ use crate::{MemberStatus, Survey, naming};
 
 /// The first version whose members can convert their data.
 pub const FIRST_VERSION: Minor = Minor::new(3, 6);
-pub const WAY_TO_3_4: &str =
-    "to go to etcd 3.4.32 or later, follow https://etcd.io/docs/v3.5/downgrades/downgrade_3_5/";
+pub const WAY_TO_3_4: &str = "to downgrade to etcd 3.4.32 or later, follow https://etcd.io/docs/v3.5/downgrades/downgrade_3_5/";
 
 /// The phase of a downgrade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -47,8 +46,9 @@ impl Progress {
         let in_phase = |phase, next_step| Self { phase, target, next_member: None, next_step };
 
         if let Some(missing) = names(survey, |it| version(it).is_none() || !it.is_healthy()) {
-            let step =
-                message!("restart no other member until {missing} responds and has a leader");
+            let step = message!(
+                "do not restart any other member yet: {missing} must first respond and have a leader"
+            );
             return in_phase(Phase::Unknown, step);
         }
         let Some(target) = target else {
@@ -56,7 +56,7 @@ impl Progress {
         };
         if let Some(left) = names(survey, |it| !has_converted(it, target)) {
             let step = message!(
-                "wait until {left} has converted its data: etcd {target} does not start before"
+                "wait until the data of {left} has been converted: etcd {target} will not start until then"
             );
             return in_phase(Phase::Converting, step);
         }
@@ -66,7 +66,7 @@ impl Progress {
         let left = survey.members.iter().filter(|it| version(it) > Some(target));
         let Some(next) = left.min_by_key(|it| (Some(it.member.id) == leader, &it.member.name))
         else {
-            let step = "wait a few seconds until etcd has ended the downgrade".into();
+            let step = "wait a few seconds for etcd to finish the downgrade".into();
             return in_phase(Phase::Finishing, step);
         };
         let name = naming::short_name(&next.member);
@@ -81,13 +81,13 @@ impl Progress {
 fn first_step(survey: &Survey) -> Message {
     let versions = survey.members.iter().filter_map(version);
     let (Some(oldest), Some(newest)) = (versions.clone().min(), versions.max()) else {
-        return "check --endpoints, because the cluster lists no members".into();
+        return "check --endpoints, because the cluster does not list any members".into();
     };
     if oldest < newest {
         let [older, newer] = [newest, oldest]
             .map(|goal| names(survey, |it| version(it) != Some(goal)).unwrap_or_default());
         return message!(
-            "the versions differ, as during an upgrade or after a cancelled downgrade: either restart {older} with etcd {newest}, or restart {newer} with etcd {oldest}, one member at a time"
+            "the versions differ, which happens during an upgrade or after a cancelled downgrade: either restart {older} with etcd {newest}, or restart {newer} with etcd {oldest}, one member at a time"
         );
     }
 
@@ -97,12 +97,15 @@ fn first_step(survey: &Survey) -> Message {
     let target = Minor::new(oldest.major, oldest.minor.saturating_sub(1));
     if oldest >= FIRST_VERSION {
         let command = Suggestion::on_cluster("downgrade enable").arg(target);
-        message!("{finished}. Otherwise, to go to {target}, save a snapshot and run `{}`", command)
+        message!(
+            "{finished}. Otherwise, to downgrade to {target}, save a snapshot and run `{}`",
+            command
+        )
     } else if oldest.next() == FIRST_VERSION {
         message!("{finished}. Otherwise, {WAY_TO_3_4}")
     } else {
         message!(
-            "{finished}. Otherwise, to go to {target}, restore a snapshot that {target} has made"
+            "{finished}. Otherwise, to downgrade to {target}, restore a snapshot taken with {target}"
         )
     }
 }

@@ -68,7 +68,7 @@ pub async fn is_closed_to_peers(id: u64, peers: &[Endpoint], connector: &Connect
             let errors = samples.iter().filter_map(|(_, sample)| sample.as_ref().err());
             if errors.flat_map(|error| error.causes()).any(|cause| cause.stage == Stage::Timeout) {
                 connector.reporter().warn_always_once(
-                    "could not check whether the other members can connect to the learner: their metrics timed out",
+                    "could not check whether the other members can connect to the learner: reading their metrics timed out",
                 );
             }
             return false;

@@ -42,7 +42,7 @@ pub fn find<'a>(members: &'a [PbMember], text: &str) -> Result<&'a PbMember> {
         }
         several => {
             let hint = format!("use the ID: {}", list(several.iter().copied()));
-            Err(Error::usage(format!("'{shown}' is the name of several members")).hint(hint))
+            Err(Error::usage(format!("several members are named '{shown}'")).hint(hint))
         }
     }
 }
@@ -74,7 +74,7 @@ fn list<'a>(members: impl IntoIterator<Item = &'a PbMember>) -> String {
             let id = name(member);
             let urls = member.peer_ur_ls.join(",");
             let urls = printable(urls.as_bytes());
-            format!("{id} (not started, so without a name: use this ID or its peer URL {urls})")
+            format!("{id} (not started, so it has no name yet: use this ID or its peer URL {urls})")
         }
         _ => name(member),
     });

@@ -13,7 +13,7 @@ use crate::member_files::{MemberFiles, State, WriteVerdict};
 /// Warning for every move, because the files do not show the flags of the next start. For example,
 /// the first member of a kubeadm cluster lists only itself.
 pub const EMPTY_CLUSTER: &str = "without its data, the member can bootstrap an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
-const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
+const NO_WAL: &str = "the data directory has no write-ahead log: if the member uses --wal-dir, move that directory as well, or the member will start with its old log";
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct SetAsidePlan {

@@ -31,7 +31,7 @@ use crate::output::{Cell, Output, Printer, Table, Text};
 use crate::settings::context::Context;
 use crate::settings::options::location;
 
-/// Prepare an upgrade of etcd
+/// Prepare for an etcd upgrade
 #[derive(Clone, Debug, Subcommand)]
 pub enum UpgradeCommand {
     Check(CheckArgs),
@@ -44,14 +44,14 @@ Examples:
 
 It checks versions and health, and searches the settings of members on this machine for flags
 that the new version does not have. Then it prints the steps with their commands. Run it again
-after each restarted member. Exit code 5 if the upgrade must not start or continue, 7 if the cluster
-refuses the login.";
+after you restart each member. Exit code 5 if the upgrade must not start or continue, 7 if the
+cluster refuses the login.";
 
 /// Check whether the cluster can be upgraded, and print the steps
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArgs {
-    /// Version to upgrade to, as in 3.7 or 3.7.5; by default the next minor version
+    /// Target version, such as 3.7 or 3.7.5; by default the next minor version
     #[arg(long, value_name = "VERSION")]
     to: Option<Release>,
     /// Also search FILE for removed flags: a systemd unit, a manifest, a config file
@@ -94,7 +94,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         if args.flags_from.is_empty() {
             findings.extend(unknown_flags(&seen, &local));
         } else if sources.is_empty() {
-            let message = "no file of --flags-from has a setting of etcd: add the file with its flags or variables";
+            let message = "--flags-from did not find any etcd settings: add the file that contains etcd's flags or variables";
             findings.push(Finding::new(Level::Critical, Check::Flags, message));
         }
         for file in &sources {
@@ -175,7 +175,7 @@ fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
         return None;
     }
     let message = format!(
-        "the flags of {} were not searched: run this on their machines, or use --flags-from",
+        "the flags of {} were not searched: run this command on each member's own machine, or use --flags-from",
         others.join(", ")
     );
     Some(Finding::new(Level::Unknown, Check::Flags, message))
@@ -221,8 +221,8 @@ async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
     }
     let message = match auth::has_authentication(&cx.silent_connection()).await {
         Ok(false) => return None,
-        Ok(true) => "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5".to_owned(),
-        Err(error) => format!("it is unknown whether authentication is on, which forbids a rolling upgrade: {}", error.reason()),
+        Ok(true) => "authentication is on, so 3.4 and 3.5 members cannot run together: stop all members, then start them with 3.5".to_owned(),
+        Err(error) => format!("could not check whether authentication is on, which would rule out a rolling upgrade: {}", error.reason()),
     };
     Some(Finding::new(Level::Critical, Check::Authentication, message))
 }
@@ -293,8 +293,8 @@ impl UpgradeCheckOutput {
         let to = upgrade.to;
         let target = upgrade.target();
         match (from == to && upgrade.is_complete, self.ok) {
-            (true, true) => format!("all members have etcd {to}"),
-            (true, false) => format!("all members that respond have etcd {to}"),
+            (true, true) => format!("all members run etcd {to}"),
+            (true, false) => format!("all responding members run etcd {to}"),
             (false, true) => format!("from etcd {from} to {target}: the upgrade can start"),
             (false, false) => format!("from etcd {from} to {target}: do not upgrade"),
         }

@@ -10,7 +10,7 @@ use crate::quorum::majority;
 const WHOLE_CLUSTER: Id = Id(0);
 
 const COPY_RISK: &str =
-    "the alarm CORRUPT is raised, and changing the members can spread damaged data";
+    "the CORRUPT alarm is raised, and changing the members can spread damaged data";
 
 /// A cluster's CORRUPT alarms, and its voters' hashes.
 #[derive(Clone, Debug, Default)]
@@ -102,9 +102,9 @@ impl Corruption {
     /// Says which members can be damaged, as far as the alarm alone shows.
     pub fn caveat(&self) -> &'static str {
         if self.names_no_member() {
-            "etcd could not tell which member is damaged"
+            "etcd could not determine which member is damaged"
         } else {
-            "the damaged member is either the one that the alarm names, or the one that was the leader at that time"
+            "the damaged member is either the one named in the alarm or the one that was the leader at the time"
         }
     }
 
@@ -146,7 +146,7 @@ impl Corruption {
             return None;
         }
         let result = format!(
-            "the remaining voters ({}) differ from each other, so this change can give the damage a majority",
+            "the remaining voters ({}) differ from each other, so this change could leave a majority with damaged data",
             names(&doubtful)
         );
         let remedy = message!(
@@ -176,7 +176,7 @@ impl Corruption {
             return None;
         }
         Some(message!(
-            "{COPY_RISK}: {}; while all members run, `{}` shows which one differs",
+            "{COPY_RISK}: {}; when all members are running, `{}` shows which one differs",
             self.caveat(),
             compare_members()
         ))

@@ -60,7 +60,7 @@ fn replacement_warns_unless_the_others_have_the_right_data() {
         ("---", "", "1", ""),
         ("8-7", "2", "2", "(m1, m3) differ from each other"),
         ("8--", "2", "2", "the one that was the leader"),
-        ("7-7--", "0", "2", "could not tell"),
+        ("7-7--", "0", "2", "could not determine"),
         ("8-777", "2", "2", "stop m1 first"),
     ] {
         let warning = cluster(hashes, named).replacement_warning(replaced.parse().ok().map(Id));

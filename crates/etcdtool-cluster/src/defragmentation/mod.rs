@@ -207,9 +207,9 @@ impl DefragTarget {
             let (kind, message) = match lost {
                 Some(_) => (
                     Kind::OutcomeUnknown,
-                    "the member may have been defragmented, and is unhealthy now",
+                    "the member may have been defragmented, and is now unhealthy",
                 ),
-                None => (Kind::Unhealthy, "the member was defragmented, but is unhealthy now"),
+                None => (Kind::Unhealthy, "the member was defragmented, but is now unhealthy"),
             };
             Error::new(kind, message).because(&error)
         })?;

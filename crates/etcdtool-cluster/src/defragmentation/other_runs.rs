@@ -121,7 +121,7 @@ impl<'a> OtherRuns<'a> {
         if !self.has_warned.replace(true) {
             let limit = readable_duration(self.max_wait());
             self.connector.reporter().warn(&format!(
-                "another defragmentation is running at {address}: waiting up to {limit} for it to end"
+                "another defragmentation is running at {address}: waiting up to {limit} for it to finish"
             ));
         }
     }

@@ -43,7 +43,7 @@ pub fn inside_data_dir(directory: &Path) -> Option<Error> {
     } else if exists(&parent.join("member")) {
         format!("pass {shown} for the member's current data; to use this copy instead, {copy}")
     } else {
-        format!("it has the files of a directory `member`: {copy}")
+        format!("it looks like a `member` directory: {copy}")
     };
     let message = format!("{} is not an etcd data directory", directory.display());
     Some(Error::usage(message).hint(hint))
@@ -84,12 +84,12 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     };
     let mut entries = data_dir.read_dir().into_iter().flatten().flatten();
     if !exists(&member) && entries.any(is_foreign) {
-        let error = Error::usage(format!("{data} has other files, and no data of etcd"));
+        let error = Error::usage(format!("{data} is not empty, but contains no etcd data"));
         if let Some(hint) = unfinished_restore_hint(data_dir) {
             return Err(error.hint(hint));
         }
         return Err(error.hint(
-            "specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right directory, create an empty directory `member` in it",
+            "specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right directory, create an empty `member` directory in it",
         ));
     }
 
@@ -100,21 +100,23 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
 
     let has_log = |directory| log_files(directory).is_ok_and(|files| !files.is_empty());
     if wal_dir != inside && has_log(inside) {
-        let error = Error::usage(format!("{data} has a write-ahead log of its own"));
+        let error = Error::usage(format!("{data} has its own write-ahead log"));
         return Err(error.hint("pass --wal-dir only if etcd runs with it"));
     }
     if exists(&layout.snap_dir()) && !exists(wal_dir) {
         let message = format!("{data} has a database, but {wal} does not exist");
         return Err(Error::usage(message).hint(
-            "if etcd runs with --wal-dir, pass the same directory here; if the write-ahead log is lost, create the empty directory",
+            "if etcd runs with --wal-dir, pass the same directory here; if the write-ahead log is lost, create an empty directory in its place",
         ));
     }
 
-    let other_data = members_below(data_dir).map(|found| format!("{found} has a member, too"));
+    let other_data =
+        members_below(data_dir).map(|found| format!("there is also member data in {found}"));
     let no_database = (has_log(wal_dir) && !exists(&layout.snap_dir()))
-        .then(|| format!("the write-ahead log in {wal} has no database"));
+        .then(|| format!("there is a write-ahead log in {wal}, but no database"));
     let doubt = other_data.or(no_database);
-    let doubt = doubt.map(|doubt| format!("{doubt}: check that etcd has {data} as its --data-dir"));
+    let doubt =
+        doubt.map(|doubt| format!("{doubt}: check that etcd uses {data} as its --data-dir"));
     Ok(doubt.or_else(|| unfinished_restore_hint(data_dir)))
 }
 

@@ -51,7 +51,7 @@ pub fn unfinished_restore_note<'a>(targets: impl IntoIterator<Item = &'a Path>) 
 fn describe_unfinished(found: &[PathBuf]) -> Option<String> {
     let found = joined(found)?;
     Some(format!(
-        "an unfinished restore has left {found}, which you can delete unless a restore or an etcd still uses it"
+        "an unfinished restore left behind {found}, which you can delete unless still in use by a restore or by etcd"
     ))
 }
 
@@ -68,10 +68,11 @@ pub(super) fn repetition_notes(layout: &Layout) -> Vec<String> {
     let mut logs = set_aside(&layout.wal_dir, "wal.old");
     logs.retain(|path| !has_never_run(path) && !subdirectories(path).is_empty());
 
-    let note = "the replaced data comes from an earlier restore or recovery, and has never run";
+    let note =
+        "the replaced data comes from an earlier restore or recovery, and etcd has never run on it";
     let mut notes = vec![match joined(&[members.as_slice(), &logs].concat()) {
         Some(older) => format!(
-            "{note}, so the command under 'To go back' only returns to it; older data is in {older}"
+            "{note}, so the command under 'To go back' only brings back that data; older data is in {older}"
         ),
         None => note.to_owned(),
     }];

@@ -60,7 +60,7 @@ impl InPlace {
         if let Some(plan) = swap::interrupted(&data_dir).map_err(fail)? {
             swap::roll_back(&plan, &mut swap::rename).map_err(|it| blocked(&data_dir, &it))?;
             swap::clean_up(&plan.layout).map_err(fail)?;
-            reporter.status("an earlier run was interrupted: its changes are undone first");
+            reporter.status("an earlier run was interrupted: undoing its changes first");
         }
         let inside = real(&data_dir.join("member/wal")).map_err(fail)?;
         let wal_dir = match wal_dir {
@@ -105,9 +105,9 @@ impl InPlace {
             && old != name
         {
             let message =
-                format!("{data_dir} has the member {old}, not {name}; nothing was changed");
+                format!("{data_dir} belongs to member {old}, not {name}; nothing was changed");
             let error = Error::new(Kind::ConditionNotMet, message);
-            return Err(error.hint(format!("run the command for {old} on this machine; if this is the machine of {name}, omit --in-place, and run etcd with a new --data-dir")));
+            return Err(error.hint(format!("run the command for {old} on this machine; if this is {name}'s machine, omit --in-place, and run etcd with a new --data-dir")));
         }
 
         if has_never_run(wal_dir) {
@@ -121,11 +121,11 @@ impl InPlace {
             return Ok(());
         }
         let message = format!(
-            "{data_dir} has already run as a member of the cluster {:x}; nothing was changed",
+            "{data_dir} has already been used by a member of cluster {:x}; nothing was changed",
             cluster.id()
         );
         Err(Error::new(Kind::ConditionNotMet, message).hint(
-            "to restore again, restore all members with a new --initial-cluster-token; otherwise they would have different data under one ID",
+            "to restore again, restore all members with a new --initial-cluster-token; otherwise they would have different data under the same cluster ID",
         ))
     }
 
@@ -187,8 +187,10 @@ impl InPlace {
         // If the blocker is not in the log directory, either the first rename or the final sync
         // failed. In the second case the new data is already in place.
         if exists(&plan.layout.block().from) && !exists(&plan.layout.new_data().snap_dir()) {
-            let message =
-                format!("{} has the new data, which may not be on the disk", data_dir.display());
+            let message = format!(
+                "the new data is in {}, but may not have been flushed to disk",
+                data_dir.display()
+            );
             let mut error = Error::failed(message).local_cause(system_reason(&error));
             if let Some(OldData { directories, undo }) = &plan.old {
                 let old = joined(directories).unwrap_or_default();
@@ -289,7 +291,7 @@ fn set_owner(_: &Path, _: &fs::Metadata) -> io::Result<()> {
 pub fn running(data_dir: &Path) -> Error {
     let message = format!("etcd is running on {}; nothing was changed", data_dir.display());
     Error::new(Kind::ConditionNotMet, message).hint(
-        "stop it so that nothing restarts it: `systemctl stop etcd`, or with kubeadm move etcd.yaml out of /etc/kubernetes/manifests",
+        "stop it, and make sure that nothing restarts it: run `systemctl stop etcd` or, with kubeadm, move etcd.yaml out of /etc/kubernetes/manifests",
     )
 }
 
@@ -302,8 +304,10 @@ fn refusal(data_dir: &Path, error: &io::Error) -> Error {
 }
 
 fn blocked(data_dir: &Path, error: &io::Error) -> Error {
-    let message =
-        format!("the data in {} is partly replaced, so etcd refuses to start", data_dir.display());
+    let message = format!(
+        "the data in {} is only partly replaced, so etcd will refuse to start",
+        data_dir.display()
+    );
     let error = Error::failed(message).local_cause(system_reason(error));
     error.hint("nothing is lost: fix the cause, and run the same command again")
 }

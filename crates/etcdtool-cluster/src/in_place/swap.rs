@@ -123,13 +123,13 @@ pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
     if plan.layout.data_dir != data_dir {
         let path = plan.layout.data_dir.display();
         return Err(io::Error::other(format!(
-            "a replacement was interrupted when the directory was {path}: make the directory available at that path, and run the command again"
+            "a replacement was interrupted while the directory was at {path}: make the directory available at that path, and run the command again"
         )));
     }
     if !exists(&plan.layout.wal_dir) {
         let path = plan.layout.wal_dir.display();
         return Err(io::Error::other(format!(
-            "a replacement was interrupted, and its {path} is missing"
+            "a replacement was interrupted, and its write-ahead log directory {path} is missing"
         )));
     }
     Ok(exists(&plan.layout.block().to).then_some(plan))
@@ -140,7 +140,7 @@ pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
 pub(super) fn clean_up(layout: &Layout) -> io::Result<()> {
     if exists(&layout.block().to) {
         return Err(io::Error::other(format!(
-            "{} is left from an interrupted replacement of another data directory",
+            "{} is left over from an interrupted replacement of another data directory",
             layout.block().to.display()
         )));
     }

@@ -44,11 +44,11 @@ impl ClosedPeerPort<'_> {
         let setting = self.settings.name_of(FLAG);
         Some(match configured {
             Some(value) if value == listen_urls(self.urls) => {
-                format!("etcd does not use the {setting} of its settings")
+                format!("etcd is not using the {setting} from its settings")
             }
             Some(value) => format!("{setting} is {}", printable(value.as_bytes())),
             None if uses_default => {
-                format!("the settings have no {setting}, so etcd listens only on localhost")
+                format!("the settings do not include {setting}, so etcd listens only on localhost")
             }
             None => format!("{setting} does not include that address"),
         })
@@ -70,10 +70,10 @@ mod tests {
         let variables = "ETCD_INITIAL_ADVERTISE_PEER_URLS=http://m3:2380\n";
         let listening = |url| format!("{variables}ETCD_LISTEN_PEER_URLS={url}");
         for (text, host, expected) in [
-            (variables.to_owned(), "m3", Some("no ETCD_LISTEN_PEER_URLS")),
+            (variables.to_owned(), "m3", Some("not include ETCD_LISTEN_PEER_URLS")),
             (listening("http://127.0.0.1:2380"), "m3", Some("is http://127.0.0.1:2380")),
             (listening("http://10.0.0.3:2390"), "10.0.0.3", Some("is http://10.0.0.3:2390")),
-            (listening("http://10.0.0.3:2380"), "10.0.0.3", Some("does not use")),
+            (listening("http://10.0.0.3:2380"), "10.0.0.3", Some("is not using")),
             (String::new(), "10.0.0.3", Some("--listen-peer-urls does not include")),
             // Behind NAT, and with settings that are unknown.
             (listening("http://10.0.0.3:2380"), "203.0.113.3", None),

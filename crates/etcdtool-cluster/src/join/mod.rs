@@ -72,8 +72,7 @@ impl Facts<'_> {
             self.members.iter().filter(|&member| Some(member) != old && Some(member) != new);
         peer_urls::check_unused(self.urls, others)?;
         if at_urls.is_none() && self.has_settings_of_another_cluster() && !self.is_forced {
-            let message =
-                "the cluster has none of the members in the settings; nothing was changed";
+            let message = "none of the members listed in the settings belong to this cluster; nothing was changed";
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("check --endpoints; if they are right, add a current member to initial-cluster in the settings"));
         }
@@ -220,15 +219,13 @@ impl Facts<'_> {
     fn other_member(&self, reason: &str, files: &MemberFiles) -> Error {
         let name = printable(self.name.as_bytes());
         let error = Error::new(Kind::ConditionNotMet, format!("{reason}; nothing was changed"))
-            .hint(format!(
-                "run the command on the machine of {name}, with the --data-dir of {name}"
-            ));
+            .hint(format!("run the command on {name}'s machine, with that member's --data-dir"));
         let Some(ids) = files.ids.filter(|ids| ids.cluster != self.cluster_id) else {
             return error;
         };
         if files.state == State::InUse {
             return error.add_hint(
-                "if this is that machine, an etcd of another cluster runs on the directory, as after the installation of a package: stop that etcd, and run the same command again",
+                "if this is the right machine, an etcd from another cluster is using the directory, which can happen after installing a package: stop that etcd, and run the same command again",
             );
         }
         let path = |path: &Path| path.as_os_str().as_encoded_bytes().to_vec();
@@ -240,7 +237,7 @@ impl Facts<'_> {
             set_aside = set_aside.words("--wal-dir").bytes(path(wal_dir));
         }
         error.add_hint(message!(
-            "if this is that machine, the directory has the data of another cluster: check that its keys are not needed, and move it aside with `{}`",
+            "if this is the right machine, the directory contains another cluster's data: check that its keys are not needed, and move it aside with `{}`",
             set_aside.words("--force")
         ))
     }

@@ -204,8 +204,8 @@ fn files_of_another_member_are_refused_with_the_step_that_fits() {
     let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
     let of_m9 = |cluster| files(cluster, 9, &[voter(9, "m9", "d")]);
     for (files, ending) in [
-        (files(7, 1, &[]), "with the --data-dir of m3"),
-        (of_m9(7), "with the --data-dir of m3"),
+        (files(7, 1, &[]), "m3's machine, with that member's --data-dir"),
+        (of_m9(7), "m3's machine, with that member's --data-dir"),
         (of_m9(6), "member set-aside 9 --data-dir /data --force`"),
         (in_use(of_m9(6)), "stop that etcd, and run the same command again"),
     ] {

@@ -36,7 +36,7 @@ impl Load<'_> {
         let removed = tokio::select! {
             removed = work => removed,
             _ = self.signals.next() => {
-                Err(given_up("another signal ended the clean-up".to_owned()))
+                Err(given_up("another signal interrupted the clean-up".to_owned()))
             }
         };
         match removed {

@@ -125,7 +125,9 @@ impl Keys {
             return Ok(());
         }
         let prefix = &self.prefix;
-        let message = format!("there are keys below '{prefix}', which would be deleted at the end");
+        let message = format!(
+            "there are already keys under '{prefix}', and they would be deleted at the end"
+        );
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
             "use another --prefix, or delete them first: `{}`",
             self.delete_command()
@@ -165,7 +167,7 @@ impl Keys {
 
     /// The error for keys that could not be deleted.
     pub fn left(&self, error: &Error) -> Error {
-        let message = format!("the keys below '{}' could not be removed", self.prefix);
+        let message = format!("the keys under '{}' could not be removed", self.prefix);
         let left = match error.causes() {
             [] => Error::failed(message).cause(Stage::Transport, None, error.reason()),
             _ => Error::failed(message).because(error),

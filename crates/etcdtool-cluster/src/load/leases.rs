@@ -64,6 +64,6 @@ impl Leases {
 
 /// The error for leases that could not be revoked.
 pub fn leases_left(error: &Error, ttl: i64) -> Error {
-    let hint = format!("they expire by themselves, {ttl} s after the cluster has a leader");
+    let hint = format!("they will expire on their own, {ttl} s after the cluster has a leader");
     Error::failed("not all leases could be revoked").because(error).hint(hint)
 }

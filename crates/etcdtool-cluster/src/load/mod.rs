@@ -88,7 +88,7 @@ impl<'a> Load<'a> {
             match answer {
                 Ok(_) => alive.push(endpoint.clone()),
                 Err(error) => {
-                    let warning = format!("{name} is not used: {}", error.reason());
+                    let warning = format!("skipping {name}: {}", error.reason());
                     connector.reporter().warn(&warning);
                     failure = error;
                 }
@@ -229,7 +229,7 @@ fn is_unanswered(answer: &Result<()>) -> bool {
 }
 
 fn unanswered() -> Error {
-    let cause = format!("no response within {GRACE:?} after the end of the load");
+    let cause = format!("no response within {GRACE:?} after the load ended");
     Error::new(Kind::Unreachable, "the request timed out").cause(Stage::Timeout, None, cause)
 }
 

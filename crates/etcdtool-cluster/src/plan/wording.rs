@@ -19,7 +19,7 @@ const USE_OWN_URL: &str = "--peer-urls needs the address of the new member, usua
 /// Describes the problem of a new member with the name of another one.
 pub fn name_in_use(name: &str) -> String {
     let name = printable(name.as_bytes());
-    format!("another member has the name {name}, so etcd will not start as the new member")
+    format!("another member is already named {name}, so the new member will not be able to start")
 }
 
 impl MembershipPlan {
@@ -109,9 +109,9 @@ impl MembershipPlan {
 
     fn too_few_voters(&self) -> String {
         let names: Vec<_> = self.voters_down().map(naming::short_name).collect();
-        let verb = if names.len() == 1 { "is" } else { "are" };
+        let verb = is_or_are(names.len());
         let names = printable(names.join(" and ").as_bytes()).into_owned();
-        format!("etcd accepts no new member while {names} {verb} down")
+        format!("etcd does not accept new members while {names} {verb} down")
     }
 
     /// Lists the `chosen` members, as in `m2, m3 and m4`.
@@ -128,15 +128,16 @@ impl MembershipPlan {
         let after = self.assessment.after;
         Some(match self.assessment.refusal? {
             Blocker::NoQuorum => format!(
-                "only {} are known to be healthy, and {} are needed",
+                "only {} {} known to be healthy, and {} needed",
                 of_voters(before),
-                before.needed()
+                is_or_are(before.healthy),
+                counted(before.needed(), "is", "are")
             ),
             Blocker::LastVoter => "it is the last voter".to_owned(),
             Blocker::Responds if self.has_unknown_members() => {
-                "it may still run, and its data would be lost".to_owned()
+                "it may still be running, and its data would be lost".to_owned()
             }
-            Blocker::Responds => "it still responds, and its data would be lost".to_owned(),
+            Blocker::Responds => "it is still responding, and its data would be lost".to_owned(),
             Blocker::Defragmenting => {
                 "it is only defragmenting, and its data would be lost".to_owned()
             }
@@ -167,18 +168,19 @@ impl MembershipPlan {
             }
             Blocker::NotStarted => "it has not started yet".to_owned(),
             Blocker::Hidden => {
-                "etcd's gRPC proxy hides the members, so that the effect on the quorum is unknown"
+                "etcd's gRPC proxy hides the members, so the effect on the quorum is unknown"
                     .to_owned()
             }
             Blocker::QuorumLost if self.has_unknown_members() => format!(
-                "the cluster could lose its quorum: only {} are known to stay healthy, and {} are needed",
+                "the cluster could lose its quorum: only {} {} known to stay healthy, and {} needed",
                 of_voters(after),
-                after.needed()
+                is_or_are(after.healthy),
+                counted(after.needed(), "is", "are")
             ),
             Blocker::QuorumLost => format!(
-                "the cluster would lose its quorum: {} would be healthy, and {} are needed",
+                "the cluster would lose its quorum: {} would be healthy, and {} needed",
                 of_voters(after),
-                after.needed()
+                counted(after.needed(), "is", "are")
             ),
         })
     }
@@ -216,10 +218,10 @@ impl MembershipPlan {
                 "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"
             }
             (PlannedChange::Update(_), Some(Blocker::QuorumLost)) => {
-                "start the members that are down first; --force updates it anyway, which is safe if the new URLs are right"
+                "start the members that are down first; --force updates it anyway, which is safe if the new URLs are correct"
             }
             (_, Some(Blocker::ListedAsVoter)) => {
-                "remove the learner and add it again with the new URLs; etcd 3.5.31, 3.6.12 and later do not have this fault; --force updates it anyway"
+                "remove the learner and add it again with the new URLs; etcd 3.5.31, 3.6.12 and later do not have this bug; --force updates it anyway"
             }
             (PlannedChange::Replace(_), Some(Blocker::LastVoter)) => {
                 return message!(
@@ -237,7 +239,7 @@ impl MembershipPlan {
                 "stop it first; 'member update' changes only its peer URLs; --force replaces it anyway"
             }
             (_, Some(Blocker::Defragmenting)) => {
-                "wait until the defragmentation has ended; --force replaces it anyway"
+                "wait for the defragmentation to finish; --force replaces it anyway"
             }
             (_, Some(Blocker::OtherVoterDown)) => {
                 "first start the other voter, or remove it with 'member remove'; --force does it anyway"
@@ -278,7 +280,7 @@ impl MembershipPlan {
         {
             let leader = naming::name(&leader.member);
             return format!(
-                "run this command on the machine of the leader, {leader}, which shows the state of all members, or add their addresses to --endpoints; --force does it anyway"
+                "run this command on the machine of the leader, {leader}, where it can see the state of all members, or add their addresses to --endpoints; --force does it anyway"
             );
         }
 
@@ -295,7 +297,7 @@ impl MembershipPlan {
         let first = self.voters_down().next().map(naming::short_name);
         let name = first.unwrap_or_default();
         message!(
-            "start {}, or, if it is lost for good, remove it first with `{}`; then run the same command again. --wait waits for that; even with --force, etcd refuses this unless it runs with --strict-reconfig-check=false",
+            "start {} or, if it is lost for good, remove it with `{}`; then run the same command again, or pass --wait to wait for that. Even with --force, etcd refuses the change unless it runs with --strict-reconfig-check=false",
             printable(name.as_bytes()),
             Suggestion::on_cluster("member remove").operand(&name)
         )
@@ -403,7 +405,7 @@ impl MembershipPlan {
         let is_defragmenting = self.assessment.refusal == Some(Blocker::Defragmenting);
         if matches!(self.change, PlannedChange::Replace(_)) && !is_defragmenting {
             warnings.push(
-                "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"
+                "check on its machine that etcd has stopped: if it cannot be reached from here, the member is removed even if it is still running"
                     .to_owned(),
             );
         }
@@ -417,12 +419,16 @@ impl MembershipPlan {
                 "it counts as down until its peers reach it at the new URLs".to_owned()
             }
             Warning::LeaderGoes => "it is the leader: another member must take over".to_owned(),
-            Warning::LearnerDown => "it does not respond".to_owned(),
+            Warning::LearnerDown => "it is not responding".to_owned(),
             Warning::VotesLater => "the new member gets a vote once it has caught up".to_owned(),
         });
         warnings.extend(risks);
         warnings
     }
+}
+
+fn is_or_are(count: usize) -> &'static str {
+    if count == 1 { "is" } else { "are" }
 }
 
 fn of_voters(quorum: Quorum) -> String {

@@ -69,7 +69,7 @@ fn roll_back(plan: &SetAsidePlan, done: usize, rename: Rename<'_>) -> Vec<String
         match rename(&back.from, &back.to) {
             Ok(()) => {}
             Err(RenameError::NotSynced(_)) => problems.push(format!(
-                "{} was moved back, but may be {} after a crash",
+                "{} was moved back, but may be at {} after a crash",
                 shown(&back.to),
                 shown(&back.from)
             )),
@@ -77,7 +77,7 @@ fn roll_back(plan: &SetAsidePlan, done: usize, rename: Rename<'_>) -> Vec<String
                 // Leave the remaining directories aside too. Otherwise the database would return
                 // without its log, and the printed undo command would no longer work.
                 for left in std::iter::once(back).chain(moves) {
-                    problems.push(format!("{} is now {}", shown(&left.to), shown(&left.from)));
+                    problems.push(format!("{} is now at {}", shown(&left.to), shown(&left.from)));
                 }
                 break;
             }

@@ -8,7 +8,7 @@ const COMMANDS: [&str; 7] = [".", "source", "set", "export", "exec", "if", "FROM
 /// Returns why the text cannot be searched. `code` is its lines without comments.
 pub(super) fn problem(text: &str, code: &[(usize, String)], has_settings: bool) -> Option<String> {
     if text.contains('\0') {
-        return Some("it is not text".to_owned());
+        return Some("it is not a text file".to_owned());
     }
 
     // Skip template directives, because they do not reveal the format.
@@ -22,7 +22,7 @@ pub(super) fn problem(text: &str, code: &[(usize, String)], has_settings: bool) 
     if has_settings || is_script || code.is_empty() {
         return None;
     }
-    Some("it is no systemd unit, script, file of variables, YAML or JSON".to_owned())
+    Some("it is not a systemd unit, a script, an environment file, YAML or JSON".to_owned())
 }
 
 /// Whether a text with this first line is YAML or JSON. The keys of all these formats begin in

@@ -84,14 +84,14 @@ fn name_of_a_flag_counts_in_an_unknown_place() {
 #[test]
 fn other_content_is_a_problem() {
     for (text, problem) in [
-        ("\u{1f}\u{fffd}\u{8}\0", "not text"),
+        ("\u{1f}\u{fffd}\u{8}\0", "not a text file"),
         ("args:\n  - --name=a\n {{- end }}", "invalid YAML in line"),
         ("{\"args\": [\"--name=a\"", "invalid YAML"),
         (&"- ".repeat(100_000), "line 1 is nested too deeply"),
-        ("Error from server: pods \"etcd\" not found", "no systemd unit"),
-        ("{{- if .Values.on }}", "no systemd unit"),
-        ("<html\n  lang=en>Not found</html>", "no systemd unit"),
-        ("-----BEGIN CERTIFICATE-----\nMIIB=\n", "no systemd unit"),
+        ("Error from server: pods \"etcd\" not found", "not a systemd unit"),
+        ("{{- if .Values.on }}", "not a systemd unit"),
+        ("<html\n  lang=en>Not found</html>", "not a systemd unit"),
+        ("-----BEGIN CERTIFICATE-----\nMIIB=\n", "not a systemd unit"),
     ] {
         let found = EtcdSettings::of_file("it", text).problem;
         assert!(found.is_some_and(|it| it.contains(problem)), "{text}");

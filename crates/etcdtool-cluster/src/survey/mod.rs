@@ -74,7 +74,7 @@ impl Survey {
             return Ok(survey);
         }
         Err(Error::usage("the endpoints belong to different clusters")
-            .hint("use --endpoints of one cluster only"))
+            .hint("pass endpoints of only one cluster to --endpoints"))
     }
 
     /// Like `of`, but works without a leader by using the connected member's own member list.
@@ -144,7 +144,7 @@ impl Survey {
             if let Some((_, Ok(status))) = answer
                 && places::is_of_other_cluster(status, header)
             {
-                let warning = format!("{given} is not used: it belongs to another cluster");
+                let warning = format!("ignoring {given}: it belongs to another cluster");
                 connector.reporter().warn_once(&warning);
                 survey.other_clusters.push(given.clone());
             }
@@ -179,7 +179,7 @@ impl Survey {
     /// A warning for each of [`Self::unanswered`].
     pub fn describe_unanswered(&self) -> impl Iterator<Item = String> {
         self.unanswered.iter().map(|(endpoint, error)| {
-            format!("{endpoint} has not returned its status: {}", error.reason())
+            format!("{endpoint} did not return its status: {}", error.reason())
         })
     }
 

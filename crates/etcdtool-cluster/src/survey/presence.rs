@@ -73,7 +73,7 @@ pub(super) async fn find(
         .filter(|(_, presence)| **presence != Presence::Down)
         .filter_map(|(it, _)| it.member.client_ur_ls.first())
         .collect();
-    let mut remedy = "add an address of it to --endpoints".to_owned();
+    let mut remedy = "add its address to --endpoints".to_owned();
     // A map cannot tell members apart that advertise the same URL.
     let is_shared =
         |url| members.iter().filter(|it| it.member.client_ur_ls.contains(url)).count() > 1;
@@ -84,7 +84,7 @@ pub(super) async fn find(
     // A tunnel to one pod refuses every other address.
     let via = connector.settings().tunnel.as_ref().map(|tunnel| tunnel.via());
     if let Some(service) = via.and_then(Via::service_instead_of_pod) {
-        remedy = format!("name a service that has the pods of all members: --via {service}");
+        remedy = format!("use a service that covers the pods of all members: --via {service}");
     }
 
     let missing = members.iter_mut().filter(|it| it.is_unreached());
@@ -96,8 +96,8 @@ pub(super) async fn find(
             && !error.is_untried()
         {
             let cause = error.causes().first().map_or(error.message(), |it| &it.message);
-            let reason = format!("not reached from here ({cause}): {remedy}");
-            *error = Error::new(Kind::Unreachable, "the member is not reached from here").cause(
+            let reason = format!("not reachable from here ({cause}): {remedy}");
+            *error = Error::new(Kind::Unreachable, "the member cannot be reached from here").cause(
                 Stage::Connect,
                 Some(url.to_string()),
                 reason,

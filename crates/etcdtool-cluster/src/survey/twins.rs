@@ -59,7 +59,7 @@ impl Twins {
 /// The description of two separate servers.
 pub fn describe_copy(first: &str, other: &str) -> String {
     format!(
-        "{first} and {other} are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"
+        "{first} and {other} are separate servers with the same IDs, which can happen if the same restore is run on two machines: a write to one does not reach the other"
     )
 }
 

@@ -21,7 +21,7 @@ enum Support {
 #[rustfmt::skip]
 const CHANGES: &[(Support, &str, &str)] = &[
     (Removed(V3_5), "debug", "use --log-level=debug"),
-    (Removed(V3_5), "experimental-backend-bbolt-freelist-type", "3.5 has it without 'experimental-'"),
+    (Removed(V3_5), "experimental-backend-bbolt-freelist-type", "in 3.5, drop the 'experimental-' prefix"),
     (Removed(V3_5), "log-output", "use --log-outputs"),
     (Removed(V3_5), "log-package-levels", "use --log-level"),
     (Removed(V3_5), "logger=capnslog", "use --logger=zap"),
@@ -29,12 +29,12 @@ const CHANGES: &[(Support, &str, &str)] = &[
     (Removed(V3_6), "discovery-fallback=proxy enable-v2 experimental-enable-v2v3 proxy proxy- v2-deprecation=not-yet", "remove it"),
     (Removed(V3_7), "discovery", "use --discovery-token"),
     (Removed(V3_7), "discovery-proxy", "remove it"),
-    (Removed(V3_7), "experimental-", "3.6 has it without 'experimental-' or in --feature-gates"),
+    (Removed(V3_7), "experimental-", "3.6 supports it without the 'experimental-' prefix, or in --feature-gates"),
     (Removed(V3_8), "max-snapshots v2-deprecation", "remove it"),
     (Added(V3_6), "feature-gates", "3.5 has --experimental-* flags instead"),
     (Added(V3_6), "bootstrap-defrag-threshold-megabytes compact-hash-check-time compaction- corrupt-check-time distributed-tracing-
         downgrade-check-time enable-distributed-tracing memory-mlock peer-skip-client-san-verification snapshot-catchup-entries
-        warning-apply-duration watch-progress-notify-interval", "the newest 3.5 has it with the prefix 'experimental-'"),
+        warning-apply-duration watch-progress-notify-interval", "the newest 3.5 supports it with the 'experimental-' prefix"),
     (Added(V3_6), "discovery-cacert discovery-cert discovery-dial-timeout discovery-endpoints discovery-insecure- discovery-keepalive-
         discovery-key discovery-password discovery-request-timeout discovery-token discovery-user log-format max-learners
         experimental-warning-unary-request-duration warning-unary-request-duration", "remove it"),
@@ -45,8 +45,8 @@ const CHANGES: &[(Support, &str, &str)] = &[
 /// a later flag overrides it, but not in a config file.
 const CHECKED_BY_PARSER: [&str; 2] = ["discovery-fallback", "v2-deprecation"];
 
-const V2_DANGER: &str = "a single v2 request or GET /health at a 3.5 member with the v2 API crashes all 3.6 members, and they do not start again";
-const V2_ADVICE: &str = "first restart the member without enable-v2, still with etcd 3.5";
+const V2_DANGER: &str = "a single v2 request or GET /health sent to a 3.5 member that serves the v2 API crashes all 3.6 members, and they cannot be restarted";
+const V2_ADVICE: &str = "first restart the member without enable-v2, while it is still on etcd 3.5";
 
 /// Returns findings for settings that a member of version `from` cannot keep with version `to`, and
 /// for a source that could not be searched.
@@ -65,7 +65,7 @@ pub fn incompatible_flags(settings: &EtcdSettings, from: Minor, to: Minor) -> Ve
 
     if let Some(problem) = &settings.problem {
         let message = format!(
-            "{source} cannot be searched for removed flags: {problem}; name the file as etcd or its service reads it"
+            "{source} cannot be searched for removed flags: {problem}; pass the file in the form in which etcd or its service reads it"
         );
         findings.push(Finding::new(Level::Critical, Check::Flags, message));
     }
@@ -112,7 +112,7 @@ fn judge(setting: &Setting, all: &EtcdSettings, from: Minor, to: Minor) -> Optio
         syntax if syntax.is_variable() && value.is_none() => (Level::Warn, "ignores"),
         Syntax::ConfigKey if !checks_final_value => (Level::Warn, "ignores"),
         Syntax::Passed => (Level::Critical, "does not accept"),
-        _ => (Level::Critical, "does not accept, so that it would not start"),
+        _ => (Level::Critical, "does not accept, so it would not start"),
     };
     let shown = match value {
         Some("") => format!("{written} to an empty value"),

@@ -91,13 +91,13 @@ pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
 
 fn path(Upgrade { from, to, .. }: Upgrade) -> Option<Finding> {
     if to < from {
-        let message = format!("the members have etcd {from}, so that {to} is a downgrade");
+        let message = format!("the members run etcd {from}, so {to} would be a downgrade");
         let finding = Finding::new(Level::Critical, Check::Versions, message);
         return Some(finding.command(Suggestion::on_cluster("downgrade validate").arg(to)));
     }
     if FIRST_PATCHES.iter().all(|(known, _)| *known < to) && to == from.next() {
         let message = format!(
-            "this version of etcdtool knows no conditions for an upgrade to {to}: read its release notes"
+            "this version of etcdtool does not know the requirements for upgrading to {to}: read the release notes of that etcd version"
         );
         return Some(Finding::new(Level::Critical, Check::Versions, message));
     }
@@ -106,7 +106,7 @@ fn path(Upgrade { from, to, .. }: Upgrade) -> Option<Finding> {
     }
     let next = from.next();
     let message = format!(
-        "etcd is upgraded by one minor version at a time: upgrade from {from} to {next} first"
+        "etcd can only be upgraded one minor version at a time: upgrade from {from} to {next} first"
     );
     let finding = Finding::new(Level::Critical, Check::Versions, message);
     Some(finding.command(Suggestion::on_cluster("upgrade check --to").arg(next)))
@@ -119,7 +119,7 @@ fn patch(member: &Member, status: &Status, upgrade: Upgrade) -> Option<Finding> 
     }
     let first = first.map(|number| number.to_string()).join(".");
     let message = format!(
-        "has etcd {}, and the upgrade to {} needs {first} or later: install that first, one member after the other",
+        "runs etcd {}, but the upgrade to {} needs {first} or later: install that first, one member at a time",
         status.version, upgrade.to
     );
     Some(Finding::of(member, Level::Critical, Check::Versions, message))
@@ -147,12 +147,12 @@ fn downgrade(seen: &Observation) -> Option<Finding> {
         .collect();
     let finding = |message| Finding::new(Level::Critical, Check::Versions, message);
     if left.is_empty() {
-        return Some(finding(format!("a downgrade to {target} ends in a few seconds")));
+        return Some(finding(format!("a downgrade to {target} will finish in a few seconds")));
     }
     let message = format!(
-        "the cluster is being downgraded to {target}. To go on, install etcd {target} for {} once their data is converted, and restart one member after the other",
+        "the cluster is being downgraded to {target}. To continue, install etcd {target} on {} once the data is converted, and restart one member at a time",
         left.join(", ")
     );
     let cancel = Suggestion::on_cluster("downgrade cancel");
-    Some(finding(message).advice(message!("an upgrade needs `{}` first", cancel)))
+    Some(finding(message).advice(message!("to upgrade instead, run `{}` first", cancel)))
 }

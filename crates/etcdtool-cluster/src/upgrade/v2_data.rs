@@ -28,7 +28,7 @@ pub fn v2_data(
         return Vec::new();
     }
 
-    let name = if is_3_7 { "log entries of etcd 3.5" } else { "data of the v2 API" };
+    let name = if is_3_7 { "etcd 3.5 log entries" } else { "v2 API data" };
     let skips_own = upgrade.patch >= Some(SKIPS_OWN_REQUESTS_SINCE);
     let prevents_start = |data: &V2Data, skips_check: bool| {
         if !is_3_7 {
@@ -72,7 +72,7 @@ pub fn v2_data(
                 let preparation = if is_3_7 || skips_check { "" } else { "delete its v2 keys, " };
                 // The two writes make the member save a new raft snapshot without the v2 keys.
                 let mut message = format!(
-                    "has {name}, with which etcd {to} would not start: {preparation}restart it with --snapshot-count=1, write two keys, then restart it without that flag"
+                    "has {name}, which would prevent etcd {to} from starting: {preparation}restart it with --snapshot-count=1, write two keys, then restart it without that flag"
                 );
                 if is_3_7 && !data.in_log {
                     let first = format!("{to}.{SKIPS_OWN_REQUESTS_SINCE}");
@@ -90,7 +90,7 @@ pub fn v2_data(
 
     if !unknown.is_empty() {
         let message = format!(
-            "the files of {} were not searched for {name}, with which etcd {to} would not start: run this on their machines as root",
+            "the files of {} were not searched for {name}, which would prevent etcd {to} from starting: run this command as root on each member's own machine",
             unknown.join(", ")
         );
         findings.push(Finding::new(Level::Unknown, Check::V2Data, message));

@@ -34,7 +34,7 @@ pub(super) fn warn(survey: &Survey, target: Minor, cx: &Context) {
     if !unsearched.is_empty() {
         let names = unsearched.join(", ");
         cx.reporter().warn(&message!(
-            "the flags of {names} were not checked, and etcd {target} does not start with one that is new in {from}: run `{}` on each machine just before you restart its member with {target}",
+            "the flags of {names} were not checked, and etcd {target} will not start with a flag that is new in {from}: run `{}` on each machine just before you restart its member with {target}",
             Suggestion::on_cluster("downgrade status")
         ));
     }

@@ -57,7 +57,7 @@ It waits until all members have converted their data for the target version. The
 binary on one member at a time. 'downgrade cancel' cancels it. Save a snapshot first. Needs
 etcd 3.6 or later. Exit code 5 if a member has not converted its data within a minute.";
 
-/// Start a downgrade, so that members of the previous minor version can join
+/// Start a downgrade, so that members can run the previous minor version
 #[derive(Args, Clone, Debug)]
 #[command(after_help = ENABLE_EXAMPLES)]
 pub struct EnableArgs {
@@ -137,7 +137,7 @@ impl DowngradeCommand {
             let target = target.parse().map_err(Error::usage)?;
             wait_for_conversion(target, cx).await?;
             let message = message!(
-                "now replace the etcd binary on each member with the newest {target}, one at a time: `{}` names the next one",
+                "now replace the etcd binary on each member with the newest {target}, one at a time: `{}` shows which member is next",
                 Suggestion::on_cluster("downgrade status")
             );
             cx.reporter().status(&message);
@@ -253,7 +253,7 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
                 if left.is_empty() {
                     return Ok(());
                 }
-                format!("{} has not converted its data", left.join(", "))
+                format!("the data of {} has not been converted", left.join(", "))
             }
             Err(error) => error.reason(),
         };

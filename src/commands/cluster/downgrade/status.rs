@@ -64,7 +64,7 @@ impl DowngradeStatusOutput {
     fn headline(&self) -> String {
         let state = match self.phase {
             Phase::None => return "no downgrade is in progress".to_owned(),
-            Phase::Converting => "the members convert their data",
+            Phase::Converting => "the members are converting their data",
             Phase::Replacing => "the data is converted",
             Phase::Finishing => "all members run that version",
             Phase::Unknown => "the state is unknown",

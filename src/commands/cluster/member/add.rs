@@ -36,10 +36,10 @@ Examples:
 
 Prints the environment variables for starting the new member; everything else goes to stderr.
 A learner has no vote, so adding it is safe; 'member promote --wait' makes it a voter. A voter
-counts as down until it has started: exit code 5 if the cluster would lose its quorum until then.
-Exit code 5 also if another member has the name, or serves clients at one of the peer URLs.";
+counts as down until it has started. Exit code 5 if the cluster would lose its quorum meanwhile,
+or if another member has the same name or serves clients at one of the peer URLs.";
 
-/// Add a member to the cluster, before it is started
+/// Add a member to the cluster before starting it
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct AddArgs {
@@ -53,7 +53,7 @@ pub struct AddArgs {
     pub(crate) learner: bool,
     /// If a member already has these peer URLs, only print its variables
     ///
-    /// If a member has this name and other peer URLs, exit with code 5.
+    /// If a member has this name but different peer URLs, exit with code 5.
     #[arg(long)]
     if_absent: bool,
     #[command(flatten)]
@@ -196,7 +196,7 @@ fn show_existing(
 
     cx.reporter().status(&format!("member {name} already exists: nothing was changed"));
     if has_started {
-        cx.reporter().status("it has started before, and needs its data directory; without one, use 'member replace'");
+        cx.reporter().status("it has run before, so it needs its data directory; if that is lost, use 'member replace'");
     }
     let mut others = existing.members.iter().filter(|it| it.id != member.id);
     if !has_started && others.any(|it| it.name == args.name) {

@@ -30,7 +30,7 @@ pub(super) const REPLACING: &str = "replacing the member";
 pub(super) struct ChangeOptions {
     #[command(flatten)]
     guard: GuardOptions,
-    /// Make a refused change, even if the cluster could lose its quorum
+    /// Make the change even if the cluster could lose its quorum
     #[arg(long)]
     force: bool,
 }
@@ -209,7 +209,7 @@ impl ChangeOptions {
             && error.kind() != Kind::Refused
         {
             // The successor may just have died, and the removal could then lose the quorum.
-            cx.reporter().warn(&format!("could not move the leadership: {}", error.reason()));
+            cx.reporter().warn(&format!("could not transfer leadership: {}", error.reason()));
             self.check_again(plan, plan_again, "during the handover", cx).await?;
         }
         Ok(())
@@ -231,7 +231,7 @@ impl ChangeOptions {
         self.check_addition(plan, cx)?;
         self.check_data(plan, cx).await?;
         if plan.refusal().is_some() {
-            cx.reporter().line(&format!("the cluster has changed {when}"));
+            cx.reporter().line(&format!("the cluster changed {when}"));
             for line in plan.summary() {
                 cx.reporter().line(&line);
             }

@@ -78,7 +78,7 @@ async fn fail_without_quorum(
     }
 
     let list = Suggestion::on_cluster("member list --consistency s");
-    Err(error.add_hint(message!("`{}` needs no quorum", list)))
+    Err(error.add_hint(message!("`{}` works without a quorum", list)))
 }
 
 fn shows_states(printer: &Printer) -> bool {

@@ -270,7 +270,7 @@ impl MemberChangeOutput {
             MemberChange::Removed => "removed from",
             MemberChange::Updated => "updated in",
             MemberChange::Promoted => "promoted in",
-            MemberChange::VotedAlready => "is a voter already in",
+            MemberChange::VotedAlready => "is already a voter in",
         };
         let Id(cluster) = self.header.cluster_id;
         writeln!(out, "Member {member} {change} cluster {cluster:16x}")

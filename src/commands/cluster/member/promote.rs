@@ -130,7 +130,7 @@ async fn check_links(
         }
 
         let danger = format!(
-            "the other members cannot connect to {} at its peer URL {}, so with its vote the cluster may tolerate fewer failures",
+            "the other members cannot connect to {} at its peer URL {}, so the cluster may tolerate fewer failures if it becomes a voter",
             naming::short_name(learner),
             learner.peer_ur_ls.join(",")
         );
@@ -202,7 +202,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
                 let message = "the learner did not start in time";
                 Err(Error::new(Kind::ConditionNotMet, message).hint(
-                    "does its etcd listen at its peer URLs? By default it listens only on localhost: see --listen-peer-urls",
+                    "check that its etcd is listening at its peer URLs; by default, etcd listens only on localhost (see --listen-peer-urls)",
                 ))
             } else {
                 Ok(survey)
@@ -223,7 +223,7 @@ async fn promote_when_ready(
     cx: &Context,
 ) -> (Result<PbMemberListResponse>, Connection) {
     let advice = message!(
-        "a large database takes minutes to arrive; `{}` shows whether the learner makes progress",
+        "a large database takes minutes to transfer; `{}` shows whether the learner is making progress",
         Suggestion::on_cluster("endpoint status --cluster")
     );
 
@@ -258,7 +258,7 @@ fn with_leader_hint(error: Error, survey: &Survey) -> Error {
     let name = naming::short_name(leader);
     let urls = leader.client_ur_ls.join(",");
     let hint = format!(
-        "with authentication, older versions of etcd promote a learner only at the leader: connect to {name}, which advertises {urls}"
+        "with authentication, older versions of etcd can promote a learner only through the leader: connect to {name}, which advertises {urls}"
     );
     error.add_hint(printable(hint.as_bytes()).into_owned())
 }

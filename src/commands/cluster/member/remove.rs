@@ -16,14 +16,14 @@ use crate::settings::options::Candidates;
 const EXAMPLES: &str = "\
 Examples:
   etcdtool member remove m3
-  etcdtool member remove http://10.0.0.4:2380   # not started, so without a name
+  etcdtool member remove http://10.0.0.4:2380   # not started, so no name yet
   etcdtool member remove 8211f1d0f64f3269 --yes
   etcdtool member remove m3 --dry-run -o json | jq .after.fault_tolerance
 
 Exit code 5 if the remaining healthy members would have no quorum.
-If the member leads, the leadership first moves to a follower, so that clients need not wait for an
-election. This handover is skipped with --force, if the leader is unreachable, or if no follower
-responds within a second.
+If the member is the leader, leadership is first transferred to a follower, so that clients do not
+have to wait for an election. This is skipped with --force, if the leader is unreachable, or if no
+follower responds within a second.
 A removed member stops, and can only join again as a new member with an empty data directory.";
 
 /// Remove a member from the cluster

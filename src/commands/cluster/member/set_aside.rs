@@ -29,16 +29,16 @@ Examples:
   etcdtool member set-aside 8211f1d0f64f3269 --data-dir /var/lib/etcd --dry-run
   etcdtool member set-aside 8211f1d0f64f3269 --data-dir /var/lib/etcd
 
-It renames member/ in DIR to member.old, and deletes nothing. Before the member starts again, give
-it --initial-cluster-state existing and all members in --initial-cluster: otherwise it can bootstrap an
-empty cluster.
+It renames member/ in DIR to member.old; nothing is deleted. Before you start the member again, set
+--initial-cluster-state existing and list all members in --initial-cluster. Otherwise it may
+bootstrap an empty cluster.
 
-Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no
-quorum, or if they lack its writes or seem to have another timeline. Writes that cannot be
-compared, or whose success the files do not show, only cause a warning. Exit code 5
-also if the alarm CORRUPT names another member, unless a majority has that member's data.";
+Exit code 5 if DIR belongs to another member or is in use, or if the other members have no quorum,
+are missing its writes or seem to have a different timeline. Also if a CORRUPT alarm is raised for
+another member, unless a majority has that member's data. You only get a warning for writes that
+cannot be compared, or if the files do not show whether a write succeeded.";
 
-/// Move the data of a stopped member aside, if the others have it
+/// Move a stopped member's data aside, if the others have a copy
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct SetAsideArgs {
@@ -51,7 +51,7 @@ pub struct SetAsideArgs {
     /// Directory of its write-ahead log, if that is not in --data-dir
     #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
-    /// Move the data even if the other members may lack its writes
+    /// Move the data even if the other members may not have its writes
     #[arg(long)]
     force: bool,
     #[command(flatten)]
@@ -151,7 +151,7 @@ pub(super) async fn compare(files: &mut MemberFiles, id: Id, cx: &Context) -> Re
     let others_agree = corruption.has_alarm() && corruption.replacement_warning(Some(id)).is_none();
     if others_agree && matches!(files.write_verdict, WriteVerdict::Differs(_)) {
         cx.reporter().warn_always_once(&message!(
-            "the alarm CORRUPT is raised, so a value that only this member has can be the damage itself: see `{}`",
+            "the CORRUPT alarm is raised, so a value that only this member has may itself be corrupt: see `{}`",
             Suggestion::local("help troubleshooting")
         ));
     }

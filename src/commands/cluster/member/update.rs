@@ -18,8 +18,8 @@ Examples:
   etcdtool member update m3 --peer-urls http://10.0.0.30:2380
   etcdtool member update m3 --peer-urls https://10.0.0.3:2380 --dry-run
 
-The member counts as down until its peers reach it at the new URLs: exit code 5 if the others
-would have no quorum, or if the member is a learner of etcd before 3.5.31 or 3.6.12, which would
+The member counts as down until its peers reach it at the new URLs. Exit code 5 if the others
+would have no quorum, or if the member is a learner on etcd before 3.5.31 or 3.6.12, which would
 list it as a voter. Other members count as down if they do not listen at their peer URLs.";
 
 /// Change the peer URLs of a member

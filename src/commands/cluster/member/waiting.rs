@@ -85,7 +85,7 @@ impl Waiting {
         change: impl AsyncFn(&Connection) -> Result<T>,
     ) -> Result<T> {
         let advice = message!(
-            "etcd refuses the change while too many voters are down. Start the voters that `{}` does not reach, or remove those that are lost for good with `{}`",
+            "etcd refuses the change while too many voters are down. Start the voters that `{}` cannot reach, or remove those that are lost for good with `{}`",
             Suggestion::on_cluster("health"),
             Suggestion::on_cluster("member remove")
         );

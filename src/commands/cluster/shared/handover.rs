@@ -85,12 +85,12 @@ impl<'a> Handover<'a> {
         let leader =
             cx.connector().connection_to([endpoint], Deadline::after(cx.command_timeout()));
         if let Some(denial) = comparison::find_root_denial(&leader).await {
-            let error = Error::new(Kind::Refused, "the command needs the role root");
+            let error = Error::new(Kind::Refused, "the command needs the root role");
             return Err(error.because(&denial).hint("run it as a user with that role"));
         }
 
         cx.reporter().status(&format!(
-            "moving the leadership: {}; that restarts the TTL of every lease",
+            "transferring leadership: {}; this resets the TTL of every lease",
             self.describe()
         ));
         Box::pin(self.send(cx.connector().fresh_deadline(), cx)).await?;
@@ -130,7 +130,7 @@ impl<'a> Handover<'a> {
 
     fn leader_endpoint(&self) -> Result<&Endpoint> {
         self.leader.endpoint().map_err(|error| {
-            let message = "only the leader accepts the request, and it does not respond";
+            let message = "only the leader can accept the request, and it is not responding";
             Error::new(error.kind(), message).because(&error)
         })
     }

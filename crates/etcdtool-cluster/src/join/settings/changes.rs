@@ -165,14 +165,14 @@ impl Settings {
                 .into_iter()
                 .map(|line| format!("line {}", line + 1))
                 .collect();
-            return format!("remove {flag} in {}", lines.join(" and in "));
+            return format!("remove {flag} from {}", lines.join(" and from "));
         };
         if let SettingState::Wrong(wrong) = self.compare(flag, value) {
             let line = wrong.line + 1;
             let export = if self.lacks_export(flag, wrong) { "export " } else { "" };
             let setting = wrong.syntax.setting(flag, value);
             return format!(
-                "replace the whole setting that begins in line {line} with {export}{setting}"
+                "replace the whole setting that starts on line {line} with {export}{setting}"
             );
         }
         let model = [MEMBERS, STATE, PEER_URLS, NAME]

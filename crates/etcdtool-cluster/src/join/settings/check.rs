@@ -32,7 +32,7 @@ impl Settings {
         let literal = peer_urls.iter().filter(|setting| setting.is_literal());
         if BTreeSet::from_iter(literal.map(|setting| setting.text())).len() > 1 {
             return Err(refusal("the file contains settings for several members").hint(
-                "leave out --settings and the start command: the command then prints the settings",
+                "omit --settings and the start command to have the settings printed instead",
             ));
         }
         Ok(())
@@ -50,9 +50,9 @@ impl Settings {
             }
             (None, None) => {
                 let reason =
-                    format!("the settings have neither the name nor the peer URLs of {name}");
+                    format!("the settings contain neither the name nor the peer URLs of {name}");
                 Err(refusal(&reason).hint(
-                    "specify the file that etcd reads; if this is the right file, leave out --settings and the start command: the command then prints the settings",
+                    "specify the file that etcd reads; if this is the right file, omit --settings and the start command to have the settings printed instead",
                 ))
             }
             _ => Ok(()),
@@ -63,7 +63,7 @@ impl Settings {
 /// Builds the error for settings that have the name or the peer URLs `own` instead of `given`.
 fn other_member(own: &str, given: &str) -> Error {
     refusal(&format!("the settings are for {own}, not for {given}"))
-        .hint("run the command on the machine of that member, or correct its settings first")
+        .hint("run the command on that member's machine, or correct its settings first")
 }
 
 fn refusal(reason: &str) -> Error {

@@ -48,10 +48,10 @@ fn flags_are_found_and_not_edited() {
         Vec::from_iter(changes(&settings).iter().map(|it| settings.instruction(it))),
         [
             &format!(
-                "replace the whole setting that begins in line 3 with --initial-cluster={MEMBERS}"
+                "replace the whole setting that starts on line 3 with --initial-cluster={MEMBERS}"
             ),
             "add --initial-cluster-state=existing",
-            "remove force-new-cluster in line 5"
+            "remove force-new-cluster from line 5"
         ]
     );
     assert!(
@@ -199,7 +199,7 @@ fn instructions_have_the_syntax_of_the_file() {
         ("name: m3\ninitial-cluster:\n", "add initial-cluster-state: existing"),
         (
             "ETCD_INITIAL_CLUSTER_STATE=new\nDAEMON_ARGS='--initial-cluster-token=a --name m3'",
-            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+            "replace the whole setting that starts on line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
         ),
         (
             "[Service]\nEnvironment=\"ETCD_NAME=m3\"",
@@ -210,7 +210,7 @@ fn instructions_have_the_syntax_of_the_file() {
         ("[member]\nETCD_NAME=m3\n", "add ETCD_INITIAL_CLUSTER_STATE=existing"),
         (
             "ETCD_INITIAL_CLUSTER_STATE=new  # or ETCD_INITIAL_CLUSTER_STATE=existing",
-            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
+            "replace the whole setting that starts on line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
         ),
     ] {
         let settings = Settings::new(text);
@@ -286,7 +286,7 @@ fn instructions_follow_the_form_of_the_settings() {
         assert_eq!(
             Vec::from_iter(changes(&settings).iter().map(|change| settings.instruction(change))),
             [
-                format!("replace the whole setting that begins in {replacement}"),
+                format!("replace the whole setting that starts on {replacement}"),
                 format!("add {addition}")
             ]
         );

@@ -35,20 +35,20 @@ pub(super) async fn check_peer_urls(
     let urls = printable(learner.peer_ur_ls.join(",").as_bytes()).into_owned();
     let Some(reason) = reason else {
         cx.reporter().warn_always(&format!(
-            "this machine cannot reach the new member at its peer URL {urls} ({problem}): check that the other members can, because the cluster otherwise tolerates fewer failures"
+            "this machine cannot reach the new member at its peer URL {urls} ({problem}): check that the other members can, or the cluster will tolerate fewer failures"
         ));
         return Ok(());
     };
 
-    let problem = format!("the new member does not listen at its peer URL {urls}: {reason}");
+    let problem = format!("the new member is not listening at its peer URL {urls}: {reason}");
     if is_forced {
         cx.reporter().warn_always(&problem);
         return Ok(());
     }
-    let error = Error::new(Kind::ConditionNotMet, format!("{problem}; it stays a learner"));
+    let error = Error::new(Kind::ConditionNotMet, format!("{problem}; it remains a learner"));
     let reload = if settings.is_unit() { "run `systemctl daemon-reload`, " } else { "" };
     Err(error.hint(format!(
-        "set {} where etcd gets its settings, {reload}and restart etcd (--force promotes the member anyway, but the cluster then tolerates fewer failures)",
+        "set {} in etcd's settings, {reload}and restart etcd (--force promotes the member anyway, but the cluster then tolerates fewer failures)",
         closed().correction()
     )))
 }

@@ -28,7 +28,7 @@ use super::{CONTINUE, ReplaceArgs, members_except, permission, replace, start};
 use crate::output::{Id, Printer};
 use crate::settings::context::Context;
 
-const EARLIER_CLUSTER: &str = "the files are from another cluster, or from before a recovery or a restore, and were not compared: they may have writes that this cluster lacks";
+const EARLIER_CLUSTER: &str = "the files are from another cluster, or from before a recovery or a restore, and were not compared: they may contain writes that this cluster does not have";
 
 /// The member that is replaced, and its place in the cluster.
 struct Replacement<'a> {
@@ -50,7 +50,7 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     process::check_command(start).map_err(|error| {
-        error.add_hint("correct the command after --, or leave it out and start etcd yourself")
+        error.add_hint("correct the command after --, or omit it and start etcd yourself")
     })?;
     let mut local = read_local(args, data_dir, cx)?;
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
@@ -266,7 +266,7 @@ fn check_running(
 ) -> Result<()> {
     if survey.members.len() == 1 {
         let message = format!(
-            "etcd runs on {} as the only member of its cluster; nothing was changed",
+            "etcd is running on {} as the only member of its cluster; nothing was changed",
             shown(data_dir)
         );
         return Err(Error::new(Kind::ConditionNotMet, message)
@@ -279,7 +279,7 @@ fn check_running(
     let standing = corruption.standing(Id(member.id));
     if corruption.has_alarm() && matches!(standing, Standing::Unknown | Standing::Named) {
         cx.reporter().warn_always(&message!(
-            "the alarm CORRUPT is raised: {}; `{}` shows which one differs",
+            "the CORRUPT alarm is raised: {}; `{}` shows which one differs",
             corruption.caveat(),
             compare_members()
         ));
@@ -295,7 +295,7 @@ fn check_running(
         return Ok(());
     }
     if seen.is_some_and(MemberStatus::is_defragmenting) {
-        return Err(running(data_dir).hint("it is only defragmenting: wait until that has ended"));
+        return Err(running(data_dir).hint("it is only defragmenting: wait for that to finish"));
     }
     Err(running(data_dir))
 }
@@ -333,17 +333,18 @@ fn peer_urls(
             "with --data-dir, specify the member's name, not the ID of {}",
             naming::name(member)
         );
-        return Err(Error::usage(message).hint("use the --name with which etcd starts here"));
+        return Err(
+            Error::usage(message).hint("use the --name that etcd is started with on this machine")
+        );
     }
     let stored = files.and_then(|files| files.members.iter().find(|it| it.name == name));
     match (given, listed, stored) {
         (Some(urls), ..) => Ok(urls),
         (None, Ok(member), _) => Ok(member.peer_ur_ls.clone()),
         (None, Err(_), Some(member)) => Ok(member.peer_urls.clone()),
-        (None, Err(error), None) => {
-            Err(error
-                .hint("check the name; a member that the cluster does not list needs --peer-urls"))
-        }
+        (None, Err(error), None) => Err(error.hint(
+            "check the name; if the cluster does not list the member, also pass --peer-urls",
+        )),
     }
 }
 

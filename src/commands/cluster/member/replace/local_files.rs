@@ -59,19 +59,18 @@ fn check_directories(
             && real(own) != real(given)
         {
             let message =
-                format!("--{flag} is {}, but the settings have {}", shown(given), shown(own));
+                format!("--{flag} is {}, but the settings specify {}", shown(given), shown(own));
             return Err(Error::usage(message).hint(format!(
-                "specify the directory that etcd uses; if etcd runs in a container that has the directory under another path, {WITHOUT_SETTINGS}"
+                "specify the directory that etcd uses; if etcd runs in a container that mounts the directory at a different path, {WITHOUT_SETTINGS}"
             )));
         }
     }
 
     match (wal_dir.or(configured("wal-dir")), file.settings.value("wal-dir")) {
-        (None, Some(own)) => Err(Error::usage(format!(
-            "the settings have the wal-dir {}",
-            printable(own.as_bytes())
-        ))
-        .hint("pass that directory's local path as --wal-dir")),
+        (None, Some(own)) => {
+            Err(Error::usage(format!("the settings specify wal-dir {}", printable(own.as_bytes())))
+                .hint("pass that directory's local path as --wal-dir"))
+        }
         (wal_dir, _) => Ok(wal_dir.map(Path::to_owned)),
     }
 }

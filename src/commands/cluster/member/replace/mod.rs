@@ -44,15 +44,15 @@ Examples:
   # On its machine, also after 'member recover'
   etcdtool member replace m3 --data-dir /var/lib/etcd/default \\
     --settings /etc/default/etcd -- systemctl start etcd
-  # From anywhere; m3.env then has the variables for the start
+  # From anywhere; the variables to start it with go to m3.env
   etcdtool member replace m3
   etcdtool member replace m3 --peer-urls http://10.0.0.4:2380
-It removes the member, adds a learner with the same name, waits until that has started and caught
+It removes the member, adds a learner with the same name, waits until it has started and caught
 up, and promotes it. With --data-dir, it also sets the old data aside, after the checks of 'member
-set-aside'. It can be interrupted at any time: the same command continues.
+set-aside'. You can interrupt it at any time; run the same command again to continue.
 Exit code 5 if the member still responds to clients or peers, if the cluster would lose its quorum,
-or if etcd could refuse the new member, because of another learner or another voter that is down.
-Also if the new member cannot be reached at its peer URL: it then stays a learner.";
+if etcd could refuse the new member because there is another learner or another voter is down, or
+if the new member cannot be reached at its peer URL, in which case it remains a learner.";
 
 const CONTINUE: &str = "run the same command again to continue";
 
@@ -71,11 +71,11 @@ pub struct ReplaceArgs {
     env: Option<PathBuf>,
     /// Wait at most DURATION for the new member [default: no limit]
     ///
-    /// With this flag, the command also waits while etcd accepts no new member because another
+    /// With this flag, the command also waits while etcd refuses new members because another
     /// voter is down.
     #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
     wait: Option<Option<Duration>>,
-    /// Data directory of the member on this machine, which is set aside
+    /// The member's data directory on this machine; its data is set aside
     #[arg(long, value_name = "DIR", conflicts_with = "env", value_hint = clap::ValueHint::DirPath)]
     data_dir: Option<PathBuf>,
 
@@ -83,10 +83,10 @@ pub struct ReplaceArgs {
     #[arg(long, value_name = "DIR", requires = "data_dir", value_hint = clap::ValueHint::DirPath)]
     wal_dir: Option<PathBuf>,
 
-    /// Its settings file, which is edited for the join
+    /// Its settings file, which is edited so that the member can join
     ///
-    /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the
-    /// lines to change first.
+    /// A copy of the file is kept. If the file contains flags, as a manifest does, the command
+    /// shows the lines that you must change first.
     #[arg(long, value_name = "FILE", requires = "data_dir")]
     settings: Option<PathBuf>,
 
@@ -102,7 +102,7 @@ impl ReplaceArgs {
     /// Returns the member and its start command. A single word after `--` can also be a member name
     /// that looks like a flag.
     fn operands(&self) -> Result<(&str, &[OsString])> {
-        let missing = || Error::usage("the member is missing").hint("specify it before --");
+        let missing = || Error::usage("no member was specified").hint("specify it before --");
         match (&self.member, self.start.as_slice()) {
             (Some(_), [_, ..]) if self.settings.is_none() => {
                 Err(Error::usage("a command after -- needs --data-dir and --settings")
@@ -199,7 +199,7 @@ pub(super) async fn run(
     if member.contains("://") {
         // A URL cannot be used, because the argument also names the new member and its environment
         // file.
-        let error = Error::usage("the member to replace cannot be given by its peer URL");
+        let error = Error::usage("the member to replace cannot be specified by its peer URL");
         return Err(error.hint(message!(
             "use its name or ID, which `{}` shows",
             Suggestion::on_cluster("member list")
@@ -234,7 +234,7 @@ pub(super) async fn run(
         Some(urls) if error.kind() == Kind::NotFound => {
             let path = path.display();
             error.hint(format!(
-                "{path} is from an earlier run with --peer-urls {urls}: use them to continue"
+                "{path} is from an earlier run with --peer-urls {urls}: pass the same URLs to continue"
             ))
         }
         _ => error,
@@ -258,7 +258,7 @@ pub(super) async fn run(
     };
     if new.as_ref().is_some_and(is_lost) {
         cx.reporter().status(&format!(
-            "note: the new member was running before: start it again with its data; if that is lost, delete {}, then run the same command again",
+            "note: the new member has run before: start it again with its existing data; if that is lost, delete {}, then run the same command again",
             path.display()
         ));
     }
@@ -315,7 +315,7 @@ fn member_in(
         return Some(file.member);
     }
     cx.reporter().warn(&format!(
-        "{} is for another cluster or other members: that run is not resumed, and a replacement overwrites the file",
+        "{} is for another cluster or other members: that run will not be resumed, and a new replacement will overwrite the file",
         path.display()
     ));
     None
@@ -472,14 +472,15 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
             printable(path.as_os_str().as_encoded_bytes())
         ),
         message!(
-            "  # if it has data of the old member, first use: {}",
+            "  # if it still has the old member's data, first use: {}",
             Suggestion::on_cluster("member set-aside")
         ),
         message!("  set -a; . ./{}; etcd --data-dir /var/lib/etcd", shell_word(&file)),
     ];
     cx.reporter().status(&Message::join(lines, "\n"));
     cx.reporter().status(
-        "its ETCD_LISTEN_CLIENT_URLS replaces other listeners, such as 127.0.0.1; on the member's machine, --data-dir and --settings keep them",
+        "ETCD_LISTEN_CLIENT_URLS in that file replaces other listeners, such as 127.0.0.1; to keep them, run this command on the member's machine with --data-dir and --settings",
     );
-    cx.reporter().status("after an interruption, run the same command again in this directory");
+    cx.reporter()
+        .status("if this command is interrupted, run the same command again in this directory");
 }

@@ -8,7 +8,7 @@ use etcdtool_cluster::comparison;
 use super::super::change::ChangeOptions;
 use crate::settings::context::Context;
 
-const DENIED: &str = "only a user with the role root may replace a member";
+const DENIED: &str = "only a user with the root role may replace a member";
 
 /// Fails if `voters` will deny the remaining changes of the membership. A dry run only warns. `new`
 /// is the new member, if the cluster already lists it.

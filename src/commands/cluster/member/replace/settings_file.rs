@@ -14,7 +14,7 @@ use crate::settings::context::Context;
 
 /// The advice if this command cannot use the file.
 pub(super) const WITHOUT_SETTINGS: &str =
-    "leave out --settings and the start command: the command then prints the settings to change";
+    "omit --settings and the start command to have the required changes printed instead";
 
 /// The member's settings file. Without `--settings`, it has no path and no settings.
 #[derive(Default)]
@@ -135,6 +135,6 @@ impl SettingsFile {
 
 fn or_without_settings(error: Error) -> Error {
     error.add_hint(format!(
-        "if this command cannot use the file, as in a container, {WITHOUT_SETTINGS}"
+        "if this command cannot use the file, for example in a container, {WITHOUT_SETTINGS}"
     ))
 }

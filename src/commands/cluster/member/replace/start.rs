@@ -49,7 +49,7 @@ pub(super) async fn failure_of(
         Ok(status) if status.success() => {
             sleep(USUAL_START).await;
             if peer_port(new, cx).await == PeerPort::Closed {
-                cx.reporter().warn_always("the start command succeeded, but etcd is not running, or does not listen at its peer URL: read its log output, and start it again");
+                cx.reporter().warn_always("the start command succeeded, but etcd is not running, or is not listening at its peer URL: check its log, and start it again");
                 if !has_wal_dir {
                     cx.reporter().warn_always(OLD_LOG);
                 }
@@ -82,9 +82,11 @@ pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Er
         failed_checks =
             if peer_port(new, cx).await == PeerPort::Responds { failed_checks + 1 } else { 0 };
     }
-    let message =
-        format!("etcd has started, but {} lacks the write-ahead log of the new member", shown(wal));
+    let message = format!(
+        "etcd has started, but {} does not contain the new member's write-ahead log",
+        shown(wal)
+    );
     Error::new(Kind::ConditionNotMet, message).hint(
-        "stop etcd now, because it may be serving an old or an empty cluster. Then repeat the command with the --data-dir, --wal-dir and --settings that etcd really uses",
+        "stop etcd now, because it may be serving an old or an empty cluster. Then repeat the command with the --data-dir, --wal-dir and --settings that etcd actually uses",
     )
 }

@@ -77,7 +77,7 @@ impl<'a> Handover<'a> {
         format!("{} → {}", naming::name(&self.leader.member), naming::name(&self.target.member))
     }
 
-    /// Announces and makes the handover as a step of a command that needs the role root. Fails
+    /// Announces and makes the handover as a step of a command that needs the root role. Fails
     /// with `Kind::Refused` if the user lacks that role.
     pub(crate) async fn run(&self, cx: &Context) -> Result<()> {
         // etcd 3.4 lets any user move the leadership, so a denied command would otherwise move it.

@@ -149,9 +149,11 @@ pub struct ImportArgs {
     /// Import the complete lines of an incomplete file, or some parts of an export
     #[arg(long)]
     partial: bool,
-    /// Prune keys that the files do not cover, and replace Kubernetes objects
+    /// Prune even if the files or prefixes look wrong; replace Kubernetes objects
     ///
-    /// Also import a list that has become shorter, even though its old items remain.
+    /// Without it, --prune refuses to delete keys that the files were probably not meant to
+    /// include, such as keys outside an export's prefix or filter. --force also imports a list that
+    /// has become shorter, even though its old items remain.
     #[arg(long)]
     force: bool,
     /// With --dry-run, show the changed values; may reveal secrets

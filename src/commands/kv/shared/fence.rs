@@ -69,7 +69,7 @@ impl FenceOptions {
             // Remove the read of the lock, because the caller expects only its own responses.
             let lock_key = response.responses.pop().and_then(key_of);
             if lock_key.is_none_or(|kv| kv.lease != lease) {
-                return Err(not_held(&format!("the lock {} is no longer held", printable(&key))));
+                return Err(not_held(&format!("the lock '{}' is no longer held", printable(&key))));
             }
         }
         Ok(response)

@@ -74,7 +74,7 @@ impl Survey {
             return Ok(survey);
         }
         Err(Error::usage("the endpoints belong to different clusters")
-            .hint("pass endpoints of only one cluster to --endpoints"))
+            .hint("make sure that all --endpoints belong to the same cluster"))
     }
 
     /// Like `of`, but works without a leader by using the connected member's own member list.

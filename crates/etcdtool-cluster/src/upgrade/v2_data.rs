@@ -90,7 +90,7 @@ pub fn v2_data(
 
     if !unknown.is_empty() {
         let message = format!(
-            "the files of {} were not searched for {name}, which would prevent etcd {to} from starting: run this command as root on each member's own machine",
+            "the files of {} were not searched for {name} that would prevent etcd {to} from starting: run this command as root on each member's own machine",
             unknown.join(", ")
         );
         findings.push(Finding::new(Level::Unknown, Check::V2Data, message));

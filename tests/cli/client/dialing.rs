@@ -84,7 +84,7 @@ fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
     tool_as("etcdctl", words(&line)).run().expect(0);
 
     let failed = offline_line(&line).run().expect(3);
-    assert!(failed.stderr_text().contains("a longer --dial-timeout"), "{failed}");
+    assert!(failed.stderr_text().contains("increase --dial-timeout"), "{failed}");
 }
 
 /// A watch avoids a member that has cancelled it, as a member sometimes does when it shuts down.

@@ -150,7 +150,7 @@ fn insecure_discovery_false_checks_the_domain_in_certificates() {
     discover(&names, &format!("get k -d open.test {ca} --insecure-discovery")).run().expect(0);
     let open = discover(&names, "get k -d open.test --insecure-discovery=false");
     let error = stderr_of(open, 3);
-    assert!(error.contains("without TLS") && error.contains("--insecure-discovery"), "{error}");
+    assert!(error.contains("uses TLS") && error.contains("--insecure-discovery"), "{error}");
     // etcdctl then uses --endpoints.
     let line = format!(
         "get k -d open.test --insecure-discovery=false --dns-server {} --endpoints http://{}",

@@ -152,7 +152,7 @@ fn silent_proxy_gets_a_hint_on_the_timeout() {
     let proxy = TcpListener::bind("127.0.0.1:0").unwrap();
     let get = offline_line(&format!("get k --endpoints {ENDPOINT} --dial-timeout 1s"));
     let failed = get.env("HTTPS_PROXY", proxy.local_addr().unwrap().to_string()).run().expect(3);
-    assert!(failed.stderr_text().contains("a longer --dial-timeout"), "{failed}");
+    assert!(failed.stderr_text().contains("increase --dial-timeout"), "{failed}");
 }
 
 #[test]

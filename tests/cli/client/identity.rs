@@ -458,7 +458,7 @@ fn client_certificate_common_name_is_the_user() {
         for line in ["user revoke-role guest root", "user delete guest"] {
             run_as("root", "user grant-role guest root").run().expect(0);
             let stderr = stderr_of(run_as("guest", line), 0);
-            assert!(stderr.contains("guest loses the root role"), "{line}: {stderr}");
+            assert!(stderr.contains("guest will lose the root role"), "{line}: {stderr}");
         }
     }
 }

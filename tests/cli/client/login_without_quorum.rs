@@ -22,16 +22,16 @@ fn failed_login_gets_a_cautious_verdict_and_hints_that_work() {
     in_parallel(&["health --sample 0", "diagnose --sample 1s"], |line| {
         let finished = as_root(line).run().expect(6);
         let report = finished.stdout_text().split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(report.contains("it is cut off or the quorum is lost"), "{finished}");
+        assert!(report.contains("cut off or the cluster has lost its quorum"), "{finished}");
         assert!(!report.contains("has no quorum"), "{finished}");
-        assert!(report.contains("`etcdtool endpoint status` shows which are up"), "{finished}");
-        let first = report.find("ask the other members").unwrap();
+        assert!(report.contains("`etcdtool endpoint status` with all of them"), "{finished}");
+        let first = report.find("check the other members").unwrap();
         assert!(first < report.find("member recover").unwrap(), "{finished}");
     });
 
     in_parallel(&["get k", "member list", "snapshot save -"], |line| {
         let stderr = stderr_of(as_root(line), 3);
-        assert!(stderr.contains("a login with a password needs a quorum"), "{stderr}");
+        assert!(stderr.contains("with a password needs a quorum"), "{stderr}");
         assert!(stderr.contains("`etcdtool endpoint status`"), "{stderr}");
         assert!(!stderr.contains("--cluster") && !stderr.contains("--consistency"), "{stderr}");
         assert_eq!(stderr.contains("data directory"), line.starts_with("snapshot"), "{stderr}");

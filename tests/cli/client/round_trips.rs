@@ -31,7 +31,7 @@ fn del_of_a_missing_key_reads_only_for_a_note_on_a_terminal() {
     assert_eq!((link.connections(), reads() - before), (1, 0));
 
     let (shown, _) = Terminal::start(del()).end();
-    assert!(shown.contains("--prefix finds 1 key below 'missing/'"), "{shown}");
+    assert!(shown.contains("--prefix finds 1 key under 'missing/'"), "{shown}");
     assert_eq!((link.connections(), reads() - before), (2, 1));
 }
 

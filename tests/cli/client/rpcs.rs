@@ -98,7 +98,7 @@ fn command_on_an_older_server_names_the_required_version() {
             if is_at_least(&version, &since) {
                 continue;
             }
-            let expected = format!("needs etcd {since}, and the server is older");
+            let expected = format!("needs etcd {since}, but the server is older");
             for line in *lines {
                 let refused = run(&server, line).expect(1);
                 assert!(refused.stderr_text().contains(&expected), "{refused}");

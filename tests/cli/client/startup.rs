@@ -99,7 +99,7 @@ fn interrupted_last_dial_does_not_hide_that_the_server_is_silent() {
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let line = format!("get k --wait-for-server 3.7s --endpoints {}", silent.local_addr().unwrap());
     let late = offline_line(&line).run().expect(3);
-    assert!(late.stderr_text().contains("hint: a member that has started is silent"), "{late}");
+    assert!(late.stderr_text().contains("hint: a newly started member"), "{late}");
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn auth_apply_with_two_files_prunes_nothing() {
     fs::write(folder.join("web.yaml"), "roles: {}\nusers: {}").unwrap();
 
     let apply = tool(server, words("auth apply -f shop.yaml -f web.yaml --prune"));
-    assert!(stderr_of(apply.in_folder(&folder), 2).contains("--filename has different values"));
+    assert!(stderr_of(apply.in_folder(&folder), 2).contains("--filename is repeated"));
     run(server, "user get shop").expect(0);
 }
 
@@ -57,11 +57,11 @@ fn auth_apply_with_two_files_prunes_nothing() {
 fn second_value_is_a_usage_error_and_a_warning_as_etcdctl() {
     let server = SERVERS.newest();
     let refused = run(server, "export --prefix first/ --prefix second/").expect(2);
-    assert!(refused.stderr_text().contains("--prefix has different values"), "{refused}");
+    assert!(refused.stderr_text().contains("--prefix is repeated"), "{refused}");
     assert_eq!(refused.stdout_text(), "");
 
     let warning = stderr_of(drop_in(server, words("get none --prefix --match a --match b")), 0);
-    assert!(warning.starts_with("warning: --match has different values"), "{warning}");
+    assert!(warning.starts_with("warning: --match is repeated"), "{warning}");
 }
 
 #[test]
@@ -96,13 +96,15 @@ fn config_set_refuses_the_flags_that_it_does_not_store() {
         stderr_of(program.env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1"), code)
     };
     let error = config("set prod user=root --endpoints a:1 --password hunter", 2);
-    assert!(error.contains("does not get --endpoints and --password"), "{error}");
+    assert!(error.contains("--endpoints and --password would not be saved"), "{error}");
     assert!(error.contains("config set prod endpoints=VALUE`"), "{error}");
     assert!(!error.contains("hunter") && !folder.join("c.toml").exists(), "{error}");
 
     assert_eq!(config("set prod user=root -o json", 0), "");
     assert_eq!(config("set prod user=root --context prod", 0), "");
-    assert!(config("set test user=root --context prod", 2).contains("does not get --context"));
+    assert!(
+        config("set test user=root --context prod", 2).contains("--context would not be saved")
+    );
     assert!(config("import-env dev --user root", 0).contains("config set dev user=VALUE`"));
 }
 

@@ -47,9 +47,9 @@ fn errors_have_message_cause_and_hint() {
     --- stdout
     --- stderr
     error: no endpoint could be reached
-      cause: connect at 127.0.0.1:[port]: connection refused, nothing listens there
+      cause: connect at 127.0.0.1:[port]: connection refused, nothing is listening there
       hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
-    {"code":3,"kind":"unreachable","reason":null,"stage":"connect","endpoint":"127.0.0.1:[port]","message":"no endpoint could be reached","causes":[{"stage":"connect","endpoint":"127.0.0.1:[port]","message":"connection refused, nothing listens there"}],"hint":"check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there"}
+    {"code":3,"kind":"unreachable","reason":null,"stage":"connect","endpoint":"127.0.0.1:[port]","message":"no endpoint could be reached","causes":[{"stage":"connect","endpoint":"127.0.0.1:[port]","message":"connection refused, nothing is listening there"}],"hint":"check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --rev 999999999"), @r#"
     code: 1
@@ -64,10 +64,10 @@ fn errors_have_message_cause_and_hint() {
     code: 2
     --- stdout
     --- stderr
-    error: 'ftp://a' is not an endpoint
+    error: 'ftp://a' is not a valid endpoint
       cause: unknown scheme 'ftp'
-      hint: write HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate several by commas
-    {"code":2,"kind":"usage","reason":null,"stage":"settings","endpoint":null,"message":"'ftp://a' is not an endpoint","causes":[{"stage":"settings","endpoint":null,"message":"unknown scheme 'ftp'"}],"hint":"write HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate several by commas"}
+      hint: use HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate multiple endpoints with commas
+    {"code":2,"kind":"usage","reason":null,"stage":"settings","endpoint":null,"message":"'ftp://a' is not a valid endpoint","causes":[{"stage":"settings","endpoint":null,"message":"unknown scheme 'ftp'"}],"hint":"use HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate multiple endpoints with commas"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --limt 1"), @r#"
     code: 2
@@ -81,8 +81,8 @@ fn errors_have_message_cause_and_hint() {
     code: 5
     --- stdout
     --- stderr
-    error: not written, the condition did not hold: 'a' doesn't exist
-    {"code":5,"kind":"condition_not_met","reason":null,"stage":null,"endpoint":null,"message":"not written, the condition did not hold: 'a' doesn't exist","causes":[],"hint":null}
+    error: not written, because the condition did not hold: 'a' doesn't exist
+    {"code":5,"kind":"condition_not_met","reason":null,"stage":null,"endpoint":null,"message":"not written, because the condition did not hold: 'a' doesn't exist","causes":[],"hint":null}
     "#);
 }
 
@@ -166,7 +166,7 @@ fn output_format_of_options_and_completion_is_refused() {
         let refused = offline(words(line)).run().expect(2);
         assert_eq!(refused.stdout_text(), "", "{line}");
         let error = refused.stderr_text();
-        assert!(error.contains("has no other format"), "{error}");
+        assert!(error.contains("only one format"), "{error}");
     }
 }
 

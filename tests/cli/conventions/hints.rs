@@ -54,7 +54,7 @@ fn output_of_lease_grant_as_a_lease_gets_the_way_to_the_id() {
     let quoted = offline(["put", "k", "v", "--lease", "lease 694d granted with TTL(60s)"]);
     assert!(stderr_of(quoted, 2).contains(way));
 
-    let quotes = "put takes one key and one value: write a value with spaces in quotes";
+    let quotes = "put takes one key and one value: put quotes around a value with spaces";
     assert!(refusal("put k two words --lease 694d").1.starts_with(quotes));
     assert_eq!(refusal("put k two words").1, quotes);
 }
@@ -75,17 +75,17 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("user add a --readonly app/", "did you mean --read PREFIX?"),
         ("user add a --new-password pw", "--new-password-file"),
         ("top --timeout 5s", "--count ends"),
-        ("lease keep-alive 1 --timeout 5s", "runs until a signal"),
+        ("lease keep-alive 1 --timeout 5s", "until it receives a signal"),
         ("mirror b:2379 --timeout 5s", "--once exits"),
         ("bench put --timeout 5s", "--duration"),
         // A flag for an argument.
         ("mirror --to b:2379", "usage: etcdtool mirror DESTINATION"),
         ("lease grant --ttl 60", "usage: etcdtool lease grant TTL"),
-        ("member remove --name m1", "ID|NAME needs no flag"),
-        ("compact --rev 5", "REVISION needs no flag"),
+        ("member remove --name m1", "ID|NAME without a flag"),
+        ("compact --rev 5", "REVISION without a flag"),
         ("watch k --exec ls", "usage: etcdtool watch KEY -- COMMAND"),
-        ("backup list -r dir", "LOCATION needs no flag"),
-        ("get --key k", "KEY needs no flag"),
+        ("backup list -r dir", "LOCATION without a flag"),
+        ("get --key k", "KEY without a flag"),
         // An argument for a flag.
         ("upgrade check 3.7", "--to VERSION"),
         ("member add m4 http://a:2380", "--peer-urls URLS"),
@@ -112,9 +112,9 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("put k v --if-not-exists", "did you mean --if-absent?"),
         ("put --no-overwrite k v", "did you mean --if-absent?"),
         ("put k v --frobnicate", "--help shows the flags"),
-        ("put k --ttl 5s -o json --frobnicate", "write -- before a value"),
+        ("put k --ttl 5s -o json --frobnicate", "put -- before a value"),
         ("put k --file f --frobnicate", "--help shows the flags"),
-        ("lock a --ttl 5 job --t", "write -- before a command"),
+        ("lock a --ttl 5 job --t", "put -- before a command"),
         ("lock a --no-wait -- job", "--wait 0"),
         ("lock a --tttl 5 -- job", "did you mean --ttl?"),
         ("lock a --ttl 5 --frobnicate -- job", "--help shows the flags"),
@@ -127,7 +127,7 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("backup list dir --cluster 1f", "--cluster-id"),
         ("backup create b --every 1h", "`etcdtool help schedule`"),
         ("space --dry-run", "`etcdtool space reclaim --dry-run`"),
-        ("lock a curl -k", "write -- before a command"),
+        ("lock a curl -k", "put -- before a command"),
         ("get k -w", "`etcdtool watch`"),
         ("get a b c", "--each"),
         ("config set a --endpoints b", "endpoints=10.0.0.1:2379"),
@@ -146,7 +146,7 @@ fn hints_for_wrong_lines_change_no_more_than_was_typed() {
         ("del k --from a.db", "--from-key"),
         ("del k --prefix=no", "--prefix no"),
         ("snapshot save --from a.db", "FILE"),
-        ("export --from-file a.db", "needs no flag"),
+        ("export --from-file a.db", "without a flag"),
         ("backup list dir --keep-last 1", "prune"),
         ("member list --force", "remove"),
         ("alarm delete", "user"),
@@ -229,7 +229,7 @@ fn error_for_a_decimal_id_has_its_hex_form() {
 #[test]
 fn file_as_the_output_format_gets_a_hint() {
     for (line, hint) in [
-        ("export -o x.yaml", "as in 'export FILE'"),
+        ("export -o x.yaml", "'export FILE'"),
         ("get k -o k.txt", "> FILE writes the output to a file"),
     ] {
         let refused = run(SERVERS.newest(), line).expect(2);
@@ -241,11 +241,11 @@ fn file_as_the_output_format_gets_a_hint() {
 fn first_guesses_get_a_note_on_a_terminal() {
     for (line, note) in [
         ("put guess=1", "separate KEY and VALUE"),
-        ("get guess/*", "leave it out, and use --prefix"),
-        ("watch guess/*", "leave it out, and use --prefix"),
-        ("ls guess/*", "leave it out"),
-        ("undelete guess/", "use --prefix to search the keys below it"),
-        ("del guess/*/old", "--match takes a pattern"),
+        ("get guess/*", "remove it and use --prefix"),
+        ("watch guess/*", "remove it and use --prefix"),
+        ("ls guess/*", "remove it"),
+        ("undelete guess/", "use --prefix to search the keys under it"),
+        ("del guess/*/old", "use --match for patterns"),
     ] {
         Terminal::start(tool(SERVERS.newest(), words(line))).wait_for(note);
     }
@@ -257,7 +257,7 @@ fn key_with_keys_below_it_gets_a_note_from_each_command() {
     put(server, "below/a", "1");
     for command in ["get", "del", "watch", "wait", "history"] {
         let mut terminal = Terminal::start(tool(server, [command, "below/"]));
-        terminal.wait_for("--prefix finds 1 key below 'below/'");
+        terminal.wait_for("--prefix finds 1 key under 'below/'");
     }
     let note = stderr_of(tool(server, words("wait below/ --absent")), 0);
     assert!(note.contains("--prefix finds 1 key"), "{note}");

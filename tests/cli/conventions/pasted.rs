@@ -39,7 +39,7 @@ fn guessed_words_get_a_hint() {
     let here = |line| tool(server, words(line)).in_folder(folder.path()).run();
 
     for (line, hint) in [
-        ("export everything", "these are all keys"),
+        ("export everything", "includes all keys"),
         ("get a --sort-by size", "du --top"),
         ("import keys.csv", "gbk for Chinese or shift_jis"),
     ] {

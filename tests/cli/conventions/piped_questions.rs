@@ -81,7 +81,7 @@ fn scripts_are_not_asked() {
     }
 }
 
-const UNASKED: &str = "no confirmation is requested";
+const UNASKED: &str = "not asking for confirmation";
 
 /// As under `ssh -t HOST ./script` and `docker run -t`.
 #[test]

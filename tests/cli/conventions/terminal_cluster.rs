@@ -163,7 +163,7 @@ fn without_a_quorum_health_has_one_command() {
     let table = screen(members.tool(words("health --sample 0 -o table")), 6);
     assert_eq!(table.concat().matches("etcdtool ").count(), 1, "{table:#?}");
     let refused = screen(members.tool(words("member list --command-timeout 2s")), 3);
-    let hint = "member list --consistency s` needs no quorum";
+    let hint = "member list --consistency s` works without a quorum";
     assert_in_order(&refused, &["NAME", "m1", "m2", "m3", "no quorum has confirmed", hint]);
     let refused = members.tool(words("member list --command-timeout 2s")).run().expect(3);
     assert!(refused.stdout.is_empty() && refused.stderr_text().contains(hint), "{refused}");
@@ -311,7 +311,7 @@ fn playground_exports_the_processes_and_outlives_a_member() {
     let endpoints = terminal.wait_for("\r\n");
     terminal.wait_for("export PLAYGROUND_M3_PID=");
     signal(terminal.wait_for("\r\n").parse().unwrap(), Signal::TERM);
-    terminal.wait_for("m3 has ended");
+    terminal.wait_for("m3 has exited");
     let list = offline(
         ["member", "list", "--endpoints", endpoints.trim_matches('\'')]
             .into_iter()

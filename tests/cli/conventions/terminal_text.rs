@@ -58,10 +58,10 @@ fn errors_wrap_between_words_and_outside_commands() {
 fn warnings_wrap_behind_their_label() {
     let program = || tool(SERVERS.newest(), words("del warned/ --prefix --match ** --yes"));
     let shown = screen(program(), 28);
-    let start = "warning: the filter accepts\n         every key\n";
+    let start = "warning: the filter matches\n         every key\n";
     assert!(shown.starts_with(start), "{shown}");
     let piped = stderr_of(program(), 0);
-    assert!(piped.starts_with("warning: the filter accepts every key\n"));
+    assert!(piped.starts_with("warning: the filter matches every key\n"));
 }
 
 #[test]

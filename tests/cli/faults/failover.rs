@@ -251,7 +251,7 @@ fn members_of_another_cluster_are_not_used() {
     let log = log.text();
     let warnings: Vec<_> = log.lines().collect();
     assert_eq!(warnings.len(), 1, "{log}");
-    assert!(warnings[0].starts_with("warning: http://127.0.0.1:"), "{log}");
+    assert!(warnings[0].starts_with("warning: ignoring http://127.0.0.1:"), "{log}");
     let got = tool(&other, ["get", "k"]).run().expect(0);
     assert_eq!(got.stdout_text(), "k\nother\n");
 }
@@ -265,8 +265,9 @@ fn endpoint_of_another_cluster_is_named() {
     let endpoints = [home.endpoints[0].clone(), late.url()].join(",");
     let space = tool(&home, ["space", "--endpoints", &endpoints]);
     let space = space.run().expect(0);
-    let warning = "is not used: it belongs to another cluster";
-    assert!(space.stderr_text().contains(warning), "{space}");
+    let is_warning =
+        |line: &str| line.contains("ignoring ") && line.contains("it belongs to another cluster");
+    assert!(space.stderr_text().lines().any(is_warning), "{space}");
 }
 
 #[test]

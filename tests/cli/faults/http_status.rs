@@ -39,7 +39,7 @@ fn status_and_proxy_are_named_and_only_a_failure_may_have_been_applied() {
     ] {
         let failed = offline_line(&format!("{line} --endpoints {}", proxy(status)));
         let failed = failed.run().expect(code);
-        for text in [outcome, &format!("nginx responds with HTTP status {status}")] {
+        for text in [outcome, &format!("nginx responded with HTTP status {status}")] {
             assert!(failed.stderr_text().contains(text), "{failed}");
         }
     }

@@ -95,7 +95,7 @@ fn watch_with_a_learner_survives_a_restart_of_the_voter() {
             assert_eq!(watch.line(), expected);
         }
         pair.voter.end(Signal::KILL);
-        watch.wait_for_stderr("continuing at any member that answers");
+        watch.wait_for_stderr("reconnecting to any available member");
         pair.voter.restart();
         put(&pair, "after");
         for expected in ["PUT", "k", "after"] {
@@ -125,5 +125,5 @@ fn diagnose_at_a_learner_has_the_hint_of_get() {
     let diagnosis = pair.at_learner("diagnose").run().expect(6);
     let text = diagnosis.stdout_text();
     assert!(text.contains(hint), "{diagnosis}");
-    assert!(!text.contains("certificates") && !text.contains("member that runs"), "{diagnosis}");
+    assert!(!text.contains("certificates") && !text.contains("running member"), "{diagnosis}");
 }

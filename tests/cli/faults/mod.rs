@@ -80,7 +80,7 @@ fn error_has_the_cause_of_each_broken_endpoint() {
     let [refusing, black_hole, frozen] = urls;
     let expected = format!(
         "error: no endpoint could be reached\n  \
-         cause: connect at {refusing}: connection refused, nothing listens there\n  \
+         cause: connect at {refusing}: connection refused, nothing is listening there\n  \
          cause: connect at {black_hole}: no response within 2s\n  \
          cause: connect at {frozen}: no response within 2s: the connection opened, but the server sent nothing\n"
     );

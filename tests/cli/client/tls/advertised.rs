@@ -54,8 +54,8 @@ fn plain_advertised_addresses_get_no_password() {
     }
     let health = run("health").expect(6);
     for finding in [
-        "1 of 2 voters responds, and 1 could not be asked".to_owned(),
-        format!("was not asked: http://{address} was not used: it has no TLS"),
+        "1 of 2 voters responds, and 1 could not be checked".to_owned(),
+        format!("was not contacted: http://{address} was skipped: it does not use TLS"),
     ] {
         assert!(health.stdout_text().contains(&finding), "{health}");
     }

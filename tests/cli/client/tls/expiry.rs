@@ -67,7 +67,7 @@ fn health_judges_the_certificates_of_its_connections() {
     }
     let expired = health(-10, "").expect(6);
     assert_eq!(expired.json()["verdict"], "unknown");
-    assert!(expired.stdout_text().contains("certificate has expired on "), "{expired}");
+    assert!(expired.stdout_text().contains("certificate expired on "), "{expired}");
     let unchecked = health(-10, "--insecure-skip-tls-verify").expect(6);
     assert_eq!(unchecked.json()["verdict"], "unhealthy");
     let text = "the server certificate of m1 has expired";

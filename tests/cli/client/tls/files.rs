@@ -118,7 +118,7 @@ fn hints_convert_pkcs12_and_keys_with_other_encryption() {
     for command in ["ec -aes256", "pkcs8 -topk8 -scrypt", "pkcs8 -topk8 -v1 PBE-SHA1-3DES"] {
         setup.openssl(&format!("{command} -in client-key.pem -passout pass:secret -out other.pem"));
         let (cause, hint) = refusal(setup.get("other.pem", "").without_terminal());
-        assert!(cause.ends_with("the encryption of the key is not supported"), "{cause}");
+        assert!(cause.ends_with("encryption is not supported"), "{cause}");
         convert(&hint);
     }
 }

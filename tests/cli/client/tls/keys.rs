@@ -154,15 +154,15 @@ fn unusable_certificate_files_are_usage_errors() {
     let key = |key: &str| format!("--cert {cert} --key {key}");
     for (flags, words) in [
         (key(&file("odd.pem")), "it is not supported: expected RSA"),
-        (key(&file("empty.pem")), "it holds no private key in PEM or DER"),
-        (key(&cert), "it holds no private key in PEM or DER"),
-        (key(&other.key.display().to_string()), "it is another certificate's key"),
+        (key(&file("empty.pem")), "PEM or DER private key"),
+        (key(&cert), "PEM or DER private key"),
+        (key(&other.key.display().to_string()), "belongs to a different certificate"),
         (key(&file("none.pem")), "no such file or directory"),
         (
             format!("--cert {} --key {}", ours.key.display(), ours.key.display()),
-            "it holds no certificate in PEM or DER",
+            "PEM or DER certificate",
         ),
-        (format!("--cacert {}", file("empty.pem")), "it holds no certificate in PEM or DER"),
+        (format!("--cacert {}", file("empty.pem")), "PEM or DER certificate"),
         (format!("--cacert {}", file("torn.pem")), "incomplete or damaged"),
         (format!("--cacert {}", file("garbage.pem")), "is malformed"),
     ] {

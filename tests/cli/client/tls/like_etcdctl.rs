@@ -152,9 +152,9 @@ fn server_certificate_may_be_an_authority() {
     setup.is_refused(NAMESAKE);
     setup.serve_key("ca", P256, &extensions, "-days 0");
     wait_for_next_second();
-    setup.is_refused("the server's certificate has expired");
+    setup.is_refused("the server's certificate expired");
     setup.serve("ca", &format!("{extensions} extendedKeyUsage=clientAuth"));
-    setup.is_refused("is not for servers");
+    setup.is_refused("not valid for servers");
 }
 
 #[test]
@@ -192,9 +192,9 @@ fn trusted_certificate_signs_only_if_it_is_an_authority() {
 fn trusted_authority_signs_only_within_its_limits() {
     let setup = Setup::new("trusted-limits", &[]);
     setup.trust(&format!("{AUTHORITY} keyUsage=digitalSignature"));
-    setup.is_refused("lacks the key usage keyCertSign");
+    setup.is_refused("does not have the keyCertSign");
     setup.trust(&format!("{AUTHORITY} extendedKeyUsage=clientAuth"));
-    setup.is_refused("lacks the extended key usage for servers");
+    setup.is_refused("does not have the extended key usage for servers");
     let usages = "keyUsage=keyCertSign extendedKeyUsage=clientAuth,serverAuth";
     setup.trust(&format!("{AUTHORITY},pathlen:0 {usages}"));
     setup.is_accepted();
@@ -209,7 +209,7 @@ fn intermediate_needs_the_key_usage_for_signing() {
     let setup = Setup::new("middle-usage", &[]);
     setup.sign("middle", "ca", P256, &format!("{AUTHORITY} keyUsage=digitalSignature"), "");
     setup.serve("middle", ADDRESS);
-    setup.is_refused("'CN=middle', which lacks the key usage keyCertSign");
+    setup.is_refused("'CN=middle', which does not have the keyCertSign");
 }
 
 #[test]
@@ -223,7 +223,7 @@ fn expired_root_is_refused_until_it_is_renewed() {
     let valid = std::fs::read(file("ca.pem")).unwrap();
     setup.openssl("x509 -in ca.pem -signkey ca.key -days 0 -out ca.pem");
     wait_for_next_second();
-    setup.is_refused("the authority 'CN=ca', which has expired");
+    setup.is_refused("the authority 'CN=ca', which expired");
     let expired = std::fs::read(file("ca.pem")).unwrap();
     std::fs::write(file("ca.pem"), [expired, valid].concat()).unwrap();
     setup.is_accepted();
@@ -262,7 +262,7 @@ fn constraint_that_cannot_be_checked_is_not_called_violated() {
     }
 
     setup.serve("ca", &format!("{ADDRESS},DNS:b.test"));
-    setup.has_reason("https://{tls}", "must not sign");
+    setup.has_reason("https://{tls}", "not allowed to sign");
 }
 
 #[test]
@@ -288,11 +288,11 @@ fn key_usage_any_includes_servers() {
     setup.serve("middle", &format!("{ADDRESS} {any}"));
     setup.is_accepted();
     setup.serve("middle", &format!("{ADDRESS} extendedKeyUsage=clientAuth"));
-    setup.is_refused("is not for servers");
+    setup.is_refused("not valid for servers");
     let clients = format!("{AUTHORITY} extendedKeyUsage=clientAuth");
     setup.sign("middle", "ca", P256, &clients, "");
     setup.serve("middle", &format!("{ADDRESS} {any}"));
-    setup.is_refused("is not for servers");
+    setup.is_refused("not valid for servers");
 }
 
 #[test]
@@ -352,7 +352,7 @@ fn authority_may_use_sha_512_or_rsa_with_1024_bits() {
     setup.is_refused("SHA-1");
     setup.root("rsa:512", "");
     setup.serve("ca", ADDRESS);
-    setup.is_refused("RSA with 512 bits");
+    setup.is_refused("512-bit RSA");
 }
 
 #[test]
@@ -361,14 +361,14 @@ fn unsupported_certificates_are_refused_with_the_reason() {
     require_etcd(&[3, 5]);
     let setup = Setup::new("unsupported", &[]);
     setup.serve_key("ca", "rsa:1024", ADDRESS, "");
-    setup.is_accepted_only_by_the_original("the server's key is RSA with 1024 bits");
+    setup.is_accepted_only_by_the_original("the server's RSA key has 1024 bits");
     let constrained = format!("{AUTHORITY} inhibitAnyPolicy=critical,1");
     setup.sign("middle", "ca", P256, &constrained, "");
     setup.serve("middle", ADDRESS);
     setup.is_accepted_only_by_the_original("unsupported critical extension");
     setup.root("rsa:1024", "");
     setup.serve_key("ca", P256, ADDRESS, "-sha384");
-    setup.is_accepted_only_by_the_original("RSA with 1024 bits");
+    setup.is_accepted_only_by_the_original("1024-bit RSA");
 }
 
 #[test]
@@ -378,7 +378,7 @@ fn expired_intermediate_is_named() {
     setup.sign("middle", "ca", P256, AUTHORITY, "-days 0");
     setup.serve("middle", ADDRESS);
     wait_for_next_second();
-    setup.is_refused("the authority 'CN=middle', which has expired");
+    setup.is_refused("the authority 'CN=middle', which expired");
 }
 
 #[test]

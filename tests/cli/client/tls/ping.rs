@@ -91,7 +91,7 @@ fn ping_shows_an_untrusted_chain() {
             ping(&server, "--endpoints https://{tls} {ca}", 3)
         };
         let expired = show(&dated(2001, 2002));
-        let shown = refused(&expired, "has expired on 2002-01-01");
+        let shown = refused(&expired, "expired on 2002-01-01");
         assert_eq!(shown["not_before"], "2001-01-01T00:00:00Z");
         assert_eq!(shown["not_after"], "2002-01-01T00:00:00Z");
         assert!(shown["days_left"].as_i64().unwrap() < -8000, "{shown}");
@@ -199,12 +199,12 @@ fn ping_shows_certificates_in_every_format() {
     insta::assert_snapshot!(all, @r#"
         code: 0
         --- stdout
-        https://127.0.0.1:[port] dns skipped - it is an address
+        https://127.0.0.1:[port] dns skipped - it is an IP address
         https://127.0.0.1:[port] connect ok [time] 127.0.0.1:[port]
         https://127.0.0.1:[port] tls ok [time] TLS 1.3, TLS13_AES_128_GCM_SHA256; ALPN h2; trusted by [folder]/authority/ca.pem
         https://127.0.0.1:[port] certificate shown - CN=dated; for localhost, 127.0.0.1, ::1; signed by CN=the authority; 2001-01-01 to 2998-01-01, [days] days left
         https://127.0.0.1:[port] http2 ok [time] the server speaks HTTP/2
-        https://127.0.0.1:[port] authentication skipped - no user is given
+        https://127.0.0.1:[port] authentication skipped - no user is set
         https://127.0.0.1:[port] status ok [time] etcd 3.7.5, leader [id] of cluster [id]
         https://127.0.0.1:[port] serializable_read ok [time] at revision 1
         https://127.0.0.1:[port] linearizable_read ok [time] at revision 1
@@ -213,7 +213,7 @@ fn ping_shows_certificates_in_every_format() {
         --- stdout
         │ STEP ┆ RESULT ┆ TOOK ┆ DETAIL │
         │ https://127.0.0.1:[port] ┆ failed ┆ [time] ┆ - │
-        │ dns ┆ skipped ┆ - ┆ it is an address │
+        │ dns ┆ skipped ┆ - ┆ it is an IP address │
         │ connect ┆ ok ┆ [time] ┆ 127.0.0.1:[port] │
         │ tls ┆ failed ┆ [time] ┆ the server's certificate is signed by an unknown authority │
         │ ┆ ┆ ┆ hint: set --cacert to the certificate of the authority that signed it │

@@ -52,7 +52,7 @@ fn waiting_commands_name_each_cause_and_continue_with_renewed_files() {
     let destination = files.replace("--", "--dest-");
     let mirror = format!("mirror {url} --prefix a/ --dest-prefix b/ {destination}");
     let mut mirror = Running::start(native(&mirror));
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
 
     members.kill(0);
     let new = start_with_authority(&mut members, "new");
@@ -66,7 +66,7 @@ fn waiting_commands_name_each_cause_and_continue_with_renewed_files() {
     install(&new, "ca.pem");
     all_report("client certificate");
     install(&new, "client.pem");
-    all_report("it is another certificate's key");
+    all_report("belongs to a different certificate");
     install(&new, "client-key.pem");
 
     late.line();

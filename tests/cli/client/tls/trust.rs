@@ -111,7 +111,7 @@ fn server_certificate_as_cacert_is_trusted_within_its_dates_and_names() {
     let (cause, _) = super::cause_and_hint(&server.get(&trusted).run().expect(3));
     assert!(cause.starts_with("tls: the server's certificate is"), "{cause}");
     for (name, from, until, words) in [
-        ("old", 2001, 2002, "has expired on 2002-01-01"),
+        ("old", 2001, 2002, "expired on 2002-01-01"),
         ("young", 2998, 2999, "is not valid before 2998-01-01"),
     ] {
         for mut params in [authoritys.clone(), plain.clone()] {

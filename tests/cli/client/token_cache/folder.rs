@@ -32,10 +32,10 @@ fn token_cache_open_to_others_is_ignored_with_a_warning() {
         |path: &Path, mode| fs::set_permissions(path, PermissionsExt::from_mode(mode)).unwrap();
 
     set(&file, 0o644);
-    check("is open to others", &format!("rm {}", file.display()));
+    check("accessible to other users", &format!("rm {}", file.display()));
     set(&file, 0o600);
     set(&tokens, 0o750);
-    check("is open to others", &format!("chmod 700 {}", tokens.display()));
+    check("accessible to other users", &format!("chmod 700 {}", tokens.display()));
     set(&tokens, 0o700);
 
     let moved = secret.join("moved");

@@ -227,7 +227,7 @@ fn context_stays_with_its_cluster(site: &Site) {
     let set = stderr_of(tool("config set shop via=kube://shop/etcd"), 0);
     assert!(set.contains("kubectl's context test"), "{set}");
     let other = "put k v --context shop --endpoints https://pod-a.etcd.other.svc:2379";
-    assert!(stderr_of(tool(other), 3).contains("no pod of --via"));
+    assert!(stderr_of(tool(other), 3).contains("none of the --via pods"));
 
     let put = || tool("put k v --context shop");
     let change = |old: &str, new: &str| fs::write(&file, original.replace(old, new)).unwrap();
@@ -235,13 +235,13 @@ fn context_stays_with_its_cluster(site: &Site) {
     assert_eq!(stderr_of(put(), 0), "");
     tool("config use shop").run().expect(0);
     let one_pod = stderr_of(tool("put k v --via kube://shop/pod/pod-a"), 0);
-    assert!(one_pod.contains("uses kubectl's context test"), "{one_pod}");
+    assert!(one_pod.contains("using the kubectl context test"), "{one_pod}");
     change(r#""test""#, r#""renamed""#);
     assert_eq!(stderr_of(put(), 0), "");
     let twice = fs::read_to_string(site.authority.file("ca.pem")).unwrap().repeat(2);
     fs::write(site.authority.file("other-ca.pem"), twice).unwrap();
     change("ca.pem", "other-ca.pem");
-    assert!(stderr_of(put(), 0).contains("has another API server"));
+    assert!(stderr_of(put(), 0).contains("differs from the recorded one"));
     let mut terminal = Terminal::start(put());
     terminal.wait_for("Type the name");
     terminal.type_line("no");
@@ -251,13 +251,13 @@ fn context_stays_with_its_cluster(site: &Site) {
     tool("config set prod protected=false").run().expect(0);
 
     tool("config set shop kube-context=").run().expect(0);
-    assert!(stderr_of(put(), 0).contains("whose context is now test"));
+    assert!(stderr_of(put(), 0).contains("which is now test"));
     tool("config set shop follow-kubectl=true").run().expect(0);
     assert_eq!(stderr_of(put(), 0), "");
     tool("config set shop kube-context=test").run().expect(0);
     change("https://127.0.0.1", "https://127.0.0.2");
     let get = tool("get k --context shop").run();
-    assert!(get.stderr_text().contains("has another API server"), "{get}");
+    assert!(get.stderr_text().contains("differs from the recorded one"), "{get}");
     fs::write(&file, original).unwrap();
 }
 

@@ -139,7 +139,7 @@ fn context_of_a_node_explains_what_does_not_work() {
     site.inside("import -").stdin(objects.as_slice()).run().expect(0);
     let working = stderr_of(tool("config import-kube second --via ssh://bastion"), 0);
     assert!(!working.contains("warning"), "{working}");
-    let warning = "check that kubectl's current context selects the cluster";
+    let warning = "before you run kubectl, check that its current context";
     tool("snapshot save monday.db --context prod").run().expect(0);
     let restored = stderr_of(tool("kube restore ns/shop --from monday.db --context prod"), 0);
     assert_eq!(restored.matches(warning).count(), 1, "{restored}");

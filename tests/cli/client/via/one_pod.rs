@@ -57,5 +57,5 @@ fn health_waits_for_kubectl_and_advises_a_service() {
     let report = health.stdout_text();
     assert!(report.contains("--via kube://shop/SERVICE"), "{health}");
     assert!(!report.contains("--endpoint-map"), "{health}");
-    assert!(!report.contains("the tunnel is not open"), "{health}");
+    assert!(!report.contains("the tunnel did not open"), "{health}");
 }

@@ -157,7 +157,11 @@ fn table_of_a_failure_is_followed_by_the_reason() {
     let report = folder.path().join("report.json");
     run(SERVERS.newest(), &format!("health --sample 0 --save {}", report.display()));
     for (line, code, reason) in [
-        (format!("diagnose --from {}", report.display()).as_str(), 6, "not checked: the load"),
+        (
+            format!("diagnose --from {}", report.display()).as_str(),
+            6,
+            "not checked: the members' load",
+        ),
         ("member remove m1 --dry-run", 5, "it is the last voter"),
         (&format!("backup status {}", folder.path().display()), 6, "no backup"),
     ] {

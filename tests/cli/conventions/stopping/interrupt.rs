@@ -198,7 +198,7 @@ fn step_that_sigterm_ends_after_a_successful_exit_gets_a_warning() {
     let script = "exec >/dev/null 2>&1; trap 'exit 0' INT; env --default-signal sh step & wait";
     let (mut running, pid, step) = start_with_step("cut-short", script, folder.path());
     Target::Group.send(pid, Signal::INT);
-    running.wait_for_stderr("waiting for these processes");
+    running.wait_for_stderr("waiting for the command's remaining processes");
     running.send(Signal::TERM);
     running.wait_for_stderr("their work may be incomplete");
     assert_eq!(running.end().0, 0);

@@ -47,7 +47,7 @@ fn context_is_created_used_changed_and_deleted() {
     );
     done("config use prod");
     let elsewhere = home.run("config use prod").env("ETCDCTL_ENDPOINTS", "c:3");
-    let warning = "ETCDCTL_ENDPOINTS has priority over the current context";
+    let warning = "ETCDCTL_ENDPOINTS takes precedence over the current context";
     assert!(stderr_of(elsewhere, 0).contains(warning));
     assert_eq!(done("config use ''"), "there is no current context\n");
     assert!(!home.text().contains("current-context"), "{}", home.text());
@@ -121,7 +121,7 @@ fn config_import_env_stores_no_secrets() {
     let unread = stderr_of(import("t3").env("ETCDCTL_CACERT", "/gone"), 2);
     assert!(unread.contains("cannot read /gone"), "{unread}");
     let nothing = stderr_of(import("none"), 2);
-    assert!(nothing.contains("no environment variable to import"), "{nothing}");
+    assert!(nothing.contains("no environment variables to import"), "{nothing}");
     // The variables that the playground prints are enough.
     let server = super::SERVERS.newest();
     let play = crate::support::tool(server, ["config", "import-env", "play"]);

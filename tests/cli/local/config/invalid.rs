@@ -99,7 +99,7 @@ fn home_of_another_user_fails_only_commands_that_need_its_config_file() {
     ] {
         program(&format!("put {key} 1")).run().expect(0);
         let warning = stderr_of(program(&line), 0);
-        assert!(warning.contains("no context protects it"), "{warning}");
+        assert!(warning.contains("not protected by any context"), "{warning}");
         assert_eq!(stdout_of(&destination, &format!("get {key} --raw")), "1");
     }
     let named_file = format!("get a --config {}/config.toml", home.path().display());

@@ -54,19 +54,15 @@ fn context_password_comes_from_a_file_or_a_command() {
 fn failed_password_command_is_reported_with_its_line() {
     for (name, command, message) in [
         ("missing", "['/nonexistent/program']", "there is no such program"),
-        ("unsplit", "['pass show x']", "no shell splits them"),
+        ("unsplit", "['pass show x']", "not run through a shell"),
         ("fails", "['sh', '-c', 'echo s3cr3t; exit 3']", "it failed: exit status: 3"),
-        ("silent", "['true']", "it printed no password"),
-        ("empty", "['echo']", "it printed no password"),
-        (
-            "hangs",
-            "['sleep', '60']\npassword-command-timeout = '200ms'",
-            "no password within 200ms",
-        ),
+        ("silent", "['true']", "did not print a password"),
+        ("empty", "['echo']", "did not print a password"),
+        ("hangs", "['sleep', '60']\npassword-command-timeout = '200ms'", "a password within 200ms"),
         (
             "lingers",
             "['sh', '-c', 'echo s3cr3t; exec >&-; exec sleep 60']\npassword-command-timeout = '200ms'",
-            "no password within 200ms",
+            "a password within 200ms",
         ),
     ] {
         let home = home(name, "127.0.0.1:1", &format!("password-command = {command}"));
@@ -87,7 +83,7 @@ fn context_password_is_only_for_the_endpoints_of_the_context() {
     let ran = |program: Program| stderr_of(program, 3).contains("ran");
     let left_out = |program: Program| {
         let error = stderr_of(program, 3);
-        error.contains("the user of the context a is ignored") && !error.contains("ran")
+        error.contains("the user from the context a is ignored") && !error.contains("ran")
     };
     let get = |flags: &str| home.run(&format!("get k {flags}"));
     assert!(ran(get("")));

@@ -86,9 +86,9 @@ fn confirm_context_flag_allows_writes() {
         home.run("del protected/c --confirm-context prod").run().expect(0);
         home.run("lock protected/cl true --confirm-context prod").run().expect(0);
         let other = stderr_of(home.run("put protected/c 1 --confirm-context prd"), 2);
-        assert!(other.contains("--confirm-context names prd instead"), "{other}");
+        assert!(other.contains("--confirm-context is set to prd instead"), "{other}");
         let none = stderr_of(offline_line("put a b --confirm-context prod").at(server), 2);
-        assert!(none.contains("--confirm-context names prod, but the write"), "{none}");
+        assert!(none.contains("--confirm-context is set to prod, but the write"), "{none}");
     });
 }
 

@@ -31,7 +31,7 @@ fn relative_path_that_commands_will_not_find_is_reported() {
 
     let warning = set("a cacert=ca.pem cert=c.pem key=k.pem -q");
     assert_eq!(warning.lines().count(), 1, "{warning}");
-    assert!(warning.contains("which lacks ca.pem, c.pem and k.pem;"), "{warning}");
+    assert!(warning.contains("does not contain ca.pem, c.pem and k.pem;"), "{warning}");
     assert!(home.text().contains("cacert = \"ca.pem\""));
     let advice = warning.split('`').nth(1).unwrap().strip_prefix("etcdtool config set ");
     assert_eq!(set(advice.unwrap()), "");
@@ -39,7 +39,7 @@ fn relative_path_that_commands_will_not_find_is_reported() {
 
     assert!(set("a user=u password-command=./pass").contains("password-command=/"));
     let secret = set("b user=u password-file=hunter2");
-    assert!(secret.contains("which lacks") && !secret.contains("hunter"), "{secret}");
+    assert!(secret.contains("does not contain") && !secret.contains("hunter"), "{secret}");
     for line in [
         "a cacert=beside.pem",
         "a cacert=~/later.pem",
@@ -75,11 +75,11 @@ fn tls_variables_of_another_cluster_are_ignored() {
     // The variables of the same cluster complete the context, and so ask for TLS.
     let same = server.endpoint_list().replace("127.0.0.1", "localhost");
     let error = stderr_of(with_profile("get k --context dev", &format!("127.0.0.1:1,{same}")), 3);
-    assert!(!error.contains("another cluster"), "{error}");
+    assert!(!error.contains("different cluster"), "{error}");
 
     let with_tls = format!("config set dev endpoints={}", same.replace("http:", "https:"));
     home.run(&with_tls).run().expect(0);
-    let hint = "ETCDCTL_CACERT is ignored, because ETCDCTL_ENDPOINTS names another cluster";
+    let hint = "ETCDCTL_CACERT is ignored, because ETCDCTL_ENDPOINTS points to a different cluster";
     for command in ["get k", "ping", "endpoint health", "endpoint status", "health", "diagnose"] {
         let checked = with_profile(&format!("{command} --context dev"), "127.0.0.1:1").run();
         assert!(checked.stderr_text().contains(hint), "{checked}");
@@ -103,7 +103,8 @@ fn login_of_another_cluster_is_not_sent_to_a_context() {
         ("ETCDCTL_DISCOVERY_SRV", "prod.invalid"),
     ] {
         let error = stderr_of(with_login().env(variable, value), 7);
-        let hint = format!("ETCDCTL_USER is ignored, because {variable} names another cluster");
+        let hint =
+            format!("ETCDCTL_USER is ignored, because {variable} points to a different cluster");
         assert!(error.contains(&hint) && !error.contains("hunter"), "{error}");
     }
 
@@ -120,7 +121,7 @@ fn variables_for_a_context_and_for_other_endpoints_are_refused() {
         |line: &str, context: &str| home.run(line).at(server).env("ETCDTOOL_CONTEXT", context);
 
     let error = stderr_of(with("put conflict 1", "prod"), 2);
-    let message = "ETCDTOOL_CONTEXT and ETCDTOOL_ENDPOINTS name different clusters";
+    let message = "ETCDTOOL_CONTEXT and ETCDTOOL_ENDPOINTS point to different clusters";
     assert!(error.contains(message), "{error}");
     assert_eq!(count_keys(server, "conflict"), 0);
     assert!(stderr_of(with("config explain", "prod"), 0).contains(message));
@@ -185,7 +186,7 @@ fn confirmed_context_must_be_the_cluster_of_the_write() {
     for line in ["put confirm/b 1 --context dev", "copy confirm/b confirm/b --to dev", &to_address]
     {
         let error = stderr_of(home.run(&format!("{line} --confirm-context prod")), 2);
-        assert!(error.contains("which that context does not have"), "{line}: {error}");
+        assert!(error.contains("outside of that context"), "{line}: {error}");
     }
     assert_eq!([server, &other].map(|it| count_keys(it, "confirm/")), [1, 3]);
 }
@@ -205,7 +206,7 @@ fn list_of_contexts_reports_a_variable_that_overrides_the_current_one() {
     let home = home("overridden", SERVERS.newest());
     let stderr = |name, value| stderr_of(home.run("config get-contexts").env(name, value), 0);
     for (name, value) in [("ETCDTOOL_CONTEXT", "dev"), ("ETCDCTL_ENDPOINTS", "127.0.0.1:2")] {
-        assert!(stderr(name, value).starts_with(&format!("warning: {name} has priority")));
+        assert!(stderr(name, value).starts_with(&format!("warning: {name} takes precedence")));
     }
     assert_eq!(stderr("ETCDTOOL_CONTEXT", "prod"), "");
 }
@@ -257,7 +258,7 @@ fn user_in_a_variable_is_not_replaced_by_that_of_the_context() {
         program.env("ETCDCTL_ENDPOINTS", "127.0.0.1:1").without_terminal()
     };
     let error = stderr_of(with_user("get k --password pw", "reader:hunter"), 2);
-    assert!(error.contains("unclear who logs in") && !error.contains("hunter"), "{error}");
+    assert!(error.contains("unclear which user") && !error.contains("hunter"), "{error}");
     with_user("get k --password pw", "root").run().expect(0);
     for line in ["get k --user root:pw", "get k --context dev --password pw", "config explain"] {
         with_user(line, "reader:hunter").run().expect(0);

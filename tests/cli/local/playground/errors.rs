@@ -18,8 +18,8 @@ fn playground_reports_a_port_in_use() {
     assert_eq!(
         done.stderr_text(),
         format!(
-            "error: cannot listen on {address}, the client port of m1: it is taken\n  \
-             hint: choose other ports with --base-port, or leave it out for free ones\n"
+            "error: cannot listen on {address}, the client port of m1: it is already in use\n  \
+             hint: choose other ports with --base-port, or omit that flag to use free ports\n"
         )
     );
     folder.expect_nothing_left("a taken port");
@@ -79,10 +79,7 @@ fn playground_reports_a_member_that_fails_to_start() {
         let done =
             folder.playground(&version, &["--size=3", "--etcd-arg=--nonsense"]).run().expect(1);
         let stderr = done.stderr_text();
-        assert!(
-            stderr.starts_with("error: m1 ended while it was starting: exit status: "),
-            "{done}"
-        );
+        assert!(stderr.starts_with("error: m1 exited during startup: exit status: "), "{done}");
         assert!(stderr.contains("flag provided but not defined: -nonsense"), "{done}");
         folder.expect_nothing_left("a member that died");
     }

@@ -186,7 +186,7 @@ fn export_has_all_keys_of_several_pages() {
         let export = format!("export {}", file.display());
         let all = kine.run(&export).expect(i32::from(kine.is_old));
         if kine.is_old {
-            assert!(all.stderr_text().contains("the prefix /"), "{all}");
+            assert!(all.stderr_text().contains("keys start with /"), "{all}");
             kine.run(&format!("{export} --prefix /")).expect(0);
         }
         let text = std::fs::read_to_string(file).unwrap();

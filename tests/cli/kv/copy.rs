@@ -161,7 +161,7 @@ fn copy_and_rename_exit_with_8_after_a_lost_response() {
     wait_for("the new names", || below(&server, "found/") == before);
     let copied = lose("copy found/ again/", "again/c/d");
     assert!(copied.contains("may or may not have been applied"), "{copied}");
-    let hints = "hint: keys written: 0, perhaps more, which can also arrive later; run the command again to write the others, which --dry-run counts\n";
+    let hints = "hint: keys written: 0, perhaps more, and some changes may still be applied later; run the command again to write the rest, or with --dry-run to count them\n";
     assert!(copied.ends_with(hints), "{copied}");
     wait_for("the copies", || below(&server, "again/") == before);
     let dry = run(&server, "copy found/ again/ --dry-run").expect(0);
@@ -269,7 +269,7 @@ fn other_data_over_kubernetes_objects_needs_force() {
     let restore = || write(b"k8s\0\n\x0c");
     assert_eq!(restore().stderr_text(), "");
     assert_eq!(restore().stderr_text(), "");
-    let danger = format!("1 Kubernetes object with other data, first '{object}'");
+    let danger = format!("1 Kubernetes object with other data (first '{object}')");
 
     run(server, "put /other/pods/default/web text").expect(0);
     let folder = tempfile::tempdir().unwrap();

@@ -20,7 +20,7 @@ fn del_of_a_range_needs_the_range_flag() {
         code: 2
         --- stdout
         --- stderr
-        error: two keys are a range, which needs --range
+        error: two keys specify a range, which needs --range
           hint: to remove two keys, call del twice; to remove all keys in between, add --range
         "#);
     run(server, "del two/a two/c --dry-run").expect(2);
@@ -114,7 +114,8 @@ fn del_deletes_only_if_its_conditions_hold() {
     SERVERS.each(|server| {
         let written = crate::support::put(server, "if/del", "1");
         let refused = run(server, "del if/del --if-value 2").expect(5);
-        let reason = format!("'if/del' has another value, last written by revision {written}\n");
+        let reason =
+            format!("'if/del' has a different value, last written at revision {written}\n");
         assert!(refused.stderr_text().ends_with(&reason), "{refused}");
         run(server, &format!("del if/del --if-mod-rev {}", written - 1)).expect(5);
         run(server, "del if/ --prefix --if-value 1").expect(2);

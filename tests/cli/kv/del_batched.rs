@@ -96,7 +96,7 @@ fn failed_deletion_counts_deleted_keys() {
         }
     });
     let failed = run(server, &format!("del failing/ --prefix --batched --endpoints {proxy}"));
-    for text in ["keys deleted: 128", "to delete the others"] {
+    for text in ["keys deleted: 128", "to delete the rest"] {
         assert!(failed.code != 0 && failed.stderr_text().contains(text), "{failed}");
     }
 }
@@ -193,7 +193,7 @@ fn expired_key_counts_as_left_if_it_cannot_be_read_again() {
 #[test]
 #[ignore = "slow: many keys"]
 fn prompt_and_preview_of_a_large_deletion_name_the_flag() {
-    const WARNING: &str = "all writes of the cluster will wait";
+    const WARNING: &str = "all writes to the cluster will wait";
     let cluster = Cluster::start(&newest(), 1, &[]);
     let warns = |flags: &str| {
         let line = format!("del large/ --prefix {flags}");

@@ -122,11 +122,16 @@ fn link_that_leaves_the_directory_needs_force() {
     {
         let _ = fs::remove_file(checkout.path("config/link"));
         checkout.link("config/link", target);
-        checkout.expect_error("config --format files", "leaving/", 1, "config/link leaves config");
+        checkout.expect_error(
+            "config --format files",
+            "leaving/",
+            1,
+            "config/link points outside config",
+        );
     }
 
     let forced = checkout.run("import config --format files --add-prefix leaving/ --force -q");
-    assert!(forced.expect(0).stderr_text().contains("followed 1 link out of config"));
+    assert!(forced.expect(0).stderr_text().contains("followed 1 link leading out of config"));
     assert_eq!(keys("leaving/"), "leaving/a\nleaving/link/token\n");
     checkout.run("diff config --format files --new-prefix leaving/ --force").expect(0);
 }
@@ -156,7 +161,7 @@ fn unsound_directory_fails_before_the_first_write() {
         ("mutual", "it forms a loop"),
         ("pipe", "it is not a regular file"),
         ("huge", "longer than 64 MiB"),
-        ("many", "more than 1 GiB in all"),
+        ("many", "total more than 1 GiB"),
     ] {
         checkout.expect_error(&format!("{name} --format files --force"), "unsound/", 1, message);
     }

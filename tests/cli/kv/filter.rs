@@ -137,7 +137,7 @@ fn filter_that_accepts_everything_needs_all() {
     run(&server, "del keep/ --prefix --match other/* --grep '' --all").expect(0);
     let deleted = run(&server, "del keep/ --prefix --match **").expect(0);
     assert_eq!(deleted.stdout_text(), "1\n");
-    assert!(deleted.stderr_text().contains("accepts every key"), "{deleted}");
+    assert!(deleted.stderr_text().contains("matches every key"), "{deleted}");
 }
 
 #[test]

@@ -205,7 +205,7 @@ fn backup_that_shrinks_while_it_is_read_is_an_error() {
     writer.set_len(10_000).unwrap();
     let (code, _, stderr) = reading.end();
     assert_eq!(code, 1, "{stderr}");
-    assert!(stderr.contains("it became shorter while it was read"), "{stderr}");
+    assert!(stderr.contains("it became shorter"), "{stderr}");
 }
 
 #[test]

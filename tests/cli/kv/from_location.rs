@@ -56,7 +56,7 @@ fn glob_is_a_usage_error_and_destroys_no_backup() {
         format!("export --from {newer} {record}"),
         format!("auth export --from {older} {newer}"),
     ] {
-        assert!(stderr_of(member.tool(&line), 2).contains("a glob has probably"), "{line}");
+        assert!(stderr_of(member.tool(&line), 2).contains("a glob probably"), "{line}");
     }
     let health = member.tool(&format!("health --save {record}"));
     assert!(stderr_of(health, 2).contains("it belongs to a backup"));

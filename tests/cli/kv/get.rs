@@ -55,7 +55,7 @@ fn get_reads_by_revision() {
         assert_eq!(keys(&format!("--max-create-rev {first}")), "rev/a ");
         let crossed = run(server, "get rev/a --min-mod-rev 9 --max-mod-rev 8").expect(2);
         assert!(
-            crossed.stderr_text().contains("--min-mod-rev 9 is above --max-mod-rev 8"),
+            crossed.stderr_text().contains("--min-mod-rev 9 is greater than --max-mod-rev 8"),
             "{crossed}"
         );
     });
@@ -131,7 +131,7 @@ fn control_characters_are_escaped_on_a_terminal_only() {
 fn missing_keys_are_mentioned_on_a_terminal() {
     let server = SERVERS.newest();
     run(server, "put missing/a 1").expect(0);
-    let below = "note: --prefix finds 1 key below 'missing/'";
+    let below = "note: --prefix finds 1 key under 'missing/'";
     let (shown, code) = Terminal::start(tool(server, words("get missing"))).end();
     assert_eq!(code, 0);
     assert!(shown.contains("no such key: 'missing'"), "{shown}");

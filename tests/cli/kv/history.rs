@@ -163,8 +163,9 @@ fn backups_have_earlier_changes_and_times() {
         assert_eq!(recent.stdout_text().lines().count(), 2, "{recent}");
         let then = at("get saved/ --prefix", "2026-01-01T12:00:00Z").expect(0);
         assert_eq!(then.stdout_text(), "saved/a\n2\nsaved/gone\n1\n");
-        let message =
-            format!("state of {monday} (revision {second}); the next known time is {tuesday}");
+        let message = format!(
+            "using the state at {monday} (revision {second}); the next known time is {tuesday}"
+        );
         assert!(then.stderr_text().starts_with(&message), "{then}");
         let listed = at("ls saved/", "2026-01-02 11:00").expect(0);
         assert_eq!(listed.stdout_text(), "saved/a\n");
@@ -176,7 +177,7 @@ fn backups_have_earlier_changes_and_times() {
         assert_eq!(changed.stdout_text(), "~ saved/a\n- saved/gone\n");
         let early = at("get saved/a", "2025-12-31").expect(4);
         assert!(
-            early.stderr_text().contains("the oldest one is of 2026-01-01T10:00:00Z"),
+            early.stderr_text().contains("the oldest one is from 2026-01-01T10:00:00Z"),
             "{early}"
         );
         let table = stdout_of(&server, &format!("{line} -o table"));
@@ -184,7 +185,7 @@ fn backups_have_earlier_changes_and_times() {
         // Another cluster's revisions are not mixed with the backups' revisions.
         let other = Cluster::deploy(&deployment, &[]);
         let mixed = tool(&other, words(&line)).run().expect(0);
-        let message = "only the changes in the backups: the backups are of cluster";
+        let message = "only the changes in the backups: the backups belong to cluster";
         assert!(mixed.stderr_text().contains(message), "{mixed}");
         for line in ["get k --at now", "get k --at 2026-01-01", "get k --backups ."] {
             run(&server, line).expect(2);

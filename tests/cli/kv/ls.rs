@@ -241,7 +241,7 @@ fn compact_between_pages(server: &Cluster) {
         let revision = store.header().revision + 1;
         run(server, &format!("compaction {revision}")).expect(0);
         let failed = store.seek(b"long/1".to_vec()).await.unwrap_err();
-        assert_eq!(failed.message(), "reading keys failed half-way");
+        assert_eq!(failed.message(), "reading keys failed partway through");
     });
 }
 

@@ -3,7 +3,7 @@
 use crate::support::{Running, Screen, Servers, put, stdout_of, tool, words};
 
 static SERVERS: Servers = Servers::new();
-const WARNING: &str = "cannot be decrypted";
+const WARNING: &str = "can only be decrypted";
 
 #[test]
 fn each_command_warns_once_if_the_encryption_is_bound_to_the_key() {

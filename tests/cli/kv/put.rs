@@ -72,7 +72,7 @@ fn put_writes_only_if_its_conditions_hold() {
             run(server, "put if/a 2 --if-absent -o json").expect(5).json()["present"].is_null()
         );
         assert!(
-            refused.stderr_text().contains(&format!("last written by revision {written}")),
+            refused.stderr_text().contains(&format!("last written at revision {written}")),
             "{refused}"
         );
         run(server, &format!("put if/a 2 --if-value 0 --if-mod-rev {written}")).expect(5);
@@ -109,7 +109,7 @@ fn put_with_a_ttl_grants_a_lease_only_for_the_write() {
 fn put_says_on_a_terminal_that_it_reads_the_value() {
     let server = SERVERS.newest();
     let mut terminal = Terminal::start(tool(server, ["put", "typed"]));
-    terminal.wait_for("reading the value from standard input; Ctrl-D ends it");
+    terminal.wait_for("reading the value from standard input; press Ctrl-D to finish");
     terminal.type_line("by hand");
     terminal.press_control('d');
     assert_eq!(terminal.end().1, 0);
@@ -141,7 +141,7 @@ fn failed_condition_says_whether_the_value_differs() {
     run(server, "put differs/mode Secr3t").expect(0);
     for command in ["put differs/mode new", "put differs/mode new --dry-run", "del differs/mode"] {
         for (conditions, state) in [
-            ("--if-value off", "' has another value, "),
+            ("--if-value off", "' has a different value, "),
             ("--if-value Secr3t --if-mod-rev 1", "' exists, "),
         ] {
             let refused = run(server, &format!("{command} {conditions}")).expect(5);

@@ -154,7 +154,7 @@ fn value_or_profile_that_a_format_would_misread_is_refused() {
 
     for separator in ["#---", "!---"] {
         let text = format!("a=1\r\n{separator}\r\na=s3cret\r\n");
-        refuse("a.properties", text, "", &["line 2: this line separates documents"]);
+        refuse("a.properties", text, "", &["line 2: Spring uses this line"]);
     }
 }
 

@@ -41,7 +41,7 @@ fn revert_restores_changed_deleted_and_new_keys() {
         assert_eq!(count_keys(server, "r/"), 3);
         run(server, "revert r/ --prefix").expect(2);
         let nothing = run(server, &format!("revert r --rev {before}")).expect(0);
-        let message = "no key differs from that state\nnote: --prefix finds 3 keys below 'r/'\n";
+        let message = "no key differs from that state\nnote: --prefix finds 3 keys under 'r/'\n";
         assert_eq!(nothing.stderr_text(), message);
     });
 }
@@ -116,7 +116,7 @@ fn revert_takes_only_the_given_changes_back() {
     put(server, "only/c", "2");
     let line = format!("revert only/ --prefix --changes {first},{}", others.join(","));
     let planned = run(server, &format!("{line} --dry-run")).expect(0);
-    assert!(planned.stderr_text().contains("leave 1 key"), "{planned}");
+    assert!(planned.stderr_text().contains("would skip 1 key"), "{planned}");
     // The second run finds the keys restored.
     for written in ["restored 1 key and deleted 1 ", "restored 0 keys"] {
         let done = run(server, &line).expect(5);

@@ -81,12 +81,13 @@ const OTHERS: &[(&str, i32, &str, &str)] = &[
     ("history PREFIX --prefix --backups foreign",       0, OTHER, SAVED),
     ("history PREFIX --prefix --from m1 --wal",         0, SAVED, CHANGED),
     ("kube log cm/a -n shop --backups changed",         6, WRONG, CHANGED),
-    ("kube log cm/a -n shop --backups foreign",         0, "1 backup of other clusters", FOREIGN),
+    ("kube log cm/a -n shop --backups foreign",         0, "1 backup from other clusters", FOREIGN),
     ("kube log cm/a -n shop --backups unlisted",        0, FOREIGN, "leaving out"),
+    ("kube log cm/a -n shop --backups unlisted",        0, FOREIGN, "skipping"),
 ];
 
 const WRONG: &str = "the checksum is wrong";
-const OTHER: &str = "the backups are of cluster 1,";
+const OTHER: &str = "the backups belong to cluster 1,";
 
 fn object(value: &str) -> String {
     format!(

@@ -38,7 +38,7 @@ fn undelete_restores_the_last_deletion() {
         assert_eq!(content(server, "u/"), now);
         let line = format!("undelete u/ --prefix --rev {deletion}");
         let nothing = run(server, &line);
-        let reason = "no key of that state is missing\n";
+        let reason = "no keys from that state are missing\n";
         assert!(nothing.expect(0).stderr_text().starts_with(reason));
         run(server, "undelete u/leased").expect(0);
         run(server, "undelete u/early").expect(0);
@@ -67,7 +67,7 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
     write("equal", "old");
     write("settings", "default");
 
-    let warning = "1 key that has another value since a deletion or a restore: db/settings";
+    let warning = "1 key that has had a different value since a deletion or a restore: db/settings";
     for source in [
         String::new(),
         format!("--rev {revision}"),
@@ -282,7 +282,7 @@ fn lease_that_ends_during_the_prompt_is_no_failure() {
     run(server, "lease revoke e1 --yes").expect(0);
     terminal.type_line("y");
     let (shown, code) = terminal.end();
-    assert!(code == 0 && shown.contains("leaving out 1 key"), "{shown}");
+    assert!(code == 0 && shown.contains("skipping 1 key"), "{shown}");
     assert_eq!(content(server, "ending/"), "ending/permanent old ");
 }
 
@@ -305,6 +305,6 @@ fn lease_that_ends_just_before_the_write_is_no_failure() {
         }
     });
     let line = format!("undelete late/ --prefix --rev {before} --endpoints {proxy}");
-    assert_ends(run(server, &line), 0, &["leaving out 1 key"]);
+    assert_ends(run(server, &line), 0, &["skipping 1 key"]);
     assert_eq!(content(server, "late/"), "late/other old ");
 }

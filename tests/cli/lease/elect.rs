@@ -87,7 +87,7 @@ fn elect_proclaim_needs_the_current_leadership() {
         // Neither another election nor one that has ended.
         let script = "$TOOL elect else --proclaim x; echo $ETCD_LOCK_KEY $ETCD_LOCK_REV";
         let ended = elect_exec(server, "elect proclaim first", script).run().expect(0);
-        assert!(ended.stderr_text().contains("--proclaim works only in the command"), "{ended}");
+        assert!(ended.stderr_text().contains("--proclaim only works in a command"), "{ended}");
         let (key, revision) = ended.stdout_text().trim().split_once(' ').unwrap();
         let late = tool(server, words("elect proclaim third --proclaim"))
             .env("ETCD_LOCK_KEY", key)
@@ -171,7 +171,7 @@ fn elect_candidate_waits_for_the_wait_duration() {
         for wait in ["0", "200ms"] {
             let line = format!("elect wait other --wait {wait}");
             let error = stderr_of(elect_exec(server, &line, "echo never"), 5);
-            assert!(error.contains("the leadership wait"), "{error}");
+            assert!(error.contains("the leadership of 'wait'"), "{error}");
         }
         let waiter = Running::start(tool(server, words("elect wait other")));
         wait_for("a second candidate", || candidates(server, "wait") == 2);
@@ -195,7 +195,10 @@ fn lost_leadership_terminates_the_command() {
         etcdctl(&server.version, server, revoke).run().expect(0);
         let (code, _, stderr) = leader.end();
         assert_eq!(code, 8);
-        assert!(stderr.contains("the leadership lost was lost, and sh was terminated"), "{stderr}");
+        assert!(
+            stderr.contains("the leadership of 'lost' was lost, and sh was terminated"),
+            "{stderr}"
+        );
     });
 }
 

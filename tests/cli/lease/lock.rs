@@ -193,12 +193,12 @@ fn held_lock_is_reported_once() {
     let key = holder.line();
     let refused = |flags: &str| stderr_of(locked(server, &format!("lock once {flags}"), "true"), 5);
 
-    let expected = format!("error: the lock once is held by another client: {key} (job)\n");
+    let expected = format!("error: the lock 'once' is held by another client: {key} (job)\n");
     assert_eq!(refused("--wait 0"), expected);
-    assert!(refused("--wait 100ms").starts_with("waiting for the lock once: "));
+    assert!(refused("--wait 100ms").starts_with("waiting for the lock 'once': "));
 
     let error: Value = serde_json::from_str(&refused("--wait 0 -o json")).unwrap();
-    assert_eq!(error["message"], format!("the lock once is held by another client: {key} (job)"));
+    assert_eq!(error["message"], format!("the lock 'once' is held by another client: {key} (job)"));
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn lock_mistakes_are_usage_errors() {
     let flag = offline(["lock", "a", "sh", "-c", "true"]);
     let flag = flag.run().expect_unknown(2);
     let stderr = flag.stderr_text();
-    assert!(stderr.contains("write -- before a command with flags"), "{stderr}");
+    assert!(stderr.contains("put -- before a command"), "{stderr}");
 }
 
 #[test]

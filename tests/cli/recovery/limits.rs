@@ -64,14 +64,14 @@ fn a_damaged_log_is_refused_with_the_entry_that_works() {
     assert_ends(replayed, 6, &[&format!("in revision {last}"), "--wal differing/member/wal"]);
     assert!(!logged.path("other.db").exists());
     let replayed = logged.replay("old.db other.db --wal differing/member/wal");
-    assert_ends(replayed, 0, &["not proven"]);
+    assert_ends(replayed, 0, &["could not verify"]);
 
     for (line, code, text) in [
         ("old.db x.db --wal m1 --until-rev 1", 5, "use an earlier snapshot"),
         ("old.db x.db --wal m1 --until-rev 99", 4, &format!("--until-rev {last} ")),
-        ("old.db x.db --wal m1 --until-index 99", 4, "the write-ahead log has the entries 1 to"),
+        ("old.db x.db --wal m1 --until-index 99", 4, "the write-ahead log has entries 1 to"),
         ("old.db x.db --wal .", 2, "there is no log"),
-        ("old.db old.db --wal m1", 2, "the command reads it"),
+        ("old.db old.db --wal m1", 2, "this command reads from it"),
     ] {
         assert_ends(logged.replay(line), code, &[text]);
     }
@@ -130,9 +130,9 @@ fn a_compacted_result_needs_evidence_for_each_key_of_the_backup() {
     };
     assert!(is_verified("base.db", "cut", without_key, &[]));
     assert!(is_verified("base.db", "m1", with_key, &[]));
-    let texts = ["not proven", "1 key of the snapshot, for example 'unconfirmed'"];
+    let texts = ["could not verify", "1 key in the snapshot (first 'unconfirmed')"];
     assert!(!is_verified("base.db", "cut", with_key, &texts));
-    let texts = ["not proven", "no evidence that it continues the snapshot"];
+    let texts = ["could not verify", "confirms that it continues the snapshot"];
     assert!(!is_verified("early.db", "cut", without_key, &texts));
 }
 
@@ -156,7 +156,7 @@ fn a_log_of_another_cluster_is_refused() {
         other.tool(["put", "k", value, "--wait-for-server", "60s"]).run().expect(0);
     }
     other.stop(0);
-    assert_ends(replay("other.db"), 5, &["has other changes in the snapshot"]);
+    assert_ends(replay("other.db"), 5, &["has different changes in the snapshot"]);
 }
 
 #[test]

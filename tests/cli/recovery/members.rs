@@ -228,7 +228,7 @@ fn a_restored_cluster_continues_only_its_own_backups() {
         scene.assert_verified("own.db new.db --wal m1", revision);
         scene.assert_verified("unchanged.db new.db --wal m1", revision);
         let unproven = scene.replay("own.db new.db --wal m1/member/wal");
-        assert_ends(unproven, 0, &["not proven"]);
+        assert_ends(unproven, 0, &["could not verify"]);
     }
 }
 
@@ -283,7 +283,7 @@ fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
     scene.restore(0);
     scene.run("put lock 1; del lock; put app/ready 1; put other 1; del app/ --prefix --yes");
     scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
-    let texts = ["no evidence that it continues the snapshot"];
+    let texts = ["confirms that it continues the snapshot"];
     let replayed = scene.replay("other.db new.db --wal m1 --until-rev 6");
     assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
     let undelete =
@@ -301,7 +301,7 @@ fn a_backup_with_a_deletion_that_the_log_lacks_is_not_proven() {
     scene.restore(0);
     scene.run("put app/ready 0; put app/ready 1; put app/x 1; del app/ --prefix --yes");
     scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
-    let texts = ["no evidence that it continues the snapshot"];
+    let texts = ["confirms that it continues the snapshot"];
     let replayed = scene.replay("other.db new.db --wal m1 --until-rev 6");
     assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
 }
@@ -316,7 +316,7 @@ fn revisions_that_clients_expect_after_a_restore_decide_nothing() {
     scene.members.tool(["txn"]).stdin(stale).run();
     scene.run("del k; put last 1");
     let undelete = scene.tool("undelete k --from m1/member/wal --wal --certain --dry-run");
-    assert_ends(undelete, 0, &["leaving out the undecided value"]);
+    assert_ends(undelete, 0, &["inconclusive; leaving out"]);
 }
 
 #[test]
@@ -347,7 +347,7 @@ fn a_compacted_result_is_proven_or_refuted_at_the_last_entry() {
     scene.assert_verified(&format!("old.db new.db --wal m1 --until-index {index}"), 5);
 
     scene.shell("rm new.db; LC_ALL=C sed -i s/original/replaced/g m1/member/snap/db");
-    assert_ends(scene.replay(line), 5, &["has other changes in the snapshot"]);
+    assert_ends(scene.replay(line), 5, &["has different changes in the snapshot"]);
     assert!(!scene.members.folder().join("new.db").exists());
 }
 

@@ -87,7 +87,7 @@ fn check_later_alarm(logged: &Logged) {
     let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run --values";
     assert_ends(logged.tool(line).run(), 5, &["left out 1 key whose value is uncertain"]);
     let forced = logged.tool(&format!("{line} --force"));
-    let likely = assert_ends(forced.run(), 0, &["does not decide the value of 1 key"]);
+    let likely = assert_ends(forced.run(), 0, &["inconclusive about the value of 1 key"]);
     assert!(likely.stdout_text().contains("+applied"), "{likely}");
     let certain = logged.run(&format!("{line} --certain"));
     assert!(!certain.stdout_text().contains("+applied"), "{certain}");
@@ -149,9 +149,9 @@ fn requests_that_may_lack_a_permission_are_reported() {
     refuse("auth disable --user bob:secret");
     refuse("put app/a refused");
     as_root("del app/a");
-    undelete("does not decide the value of 1 key: app/a");
+    undelete("inconclusive about the value of 1 key: app/a");
     refuse("del app/b --user bob:secret");
-    undelete("may have refused the deletion");
+    undelete("may have rejected the deletion");
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn undecided_keys_are_listed_until_a_backup_decides_them() {
     let skipping = logged.tool("undelete app/ --prefix --from cut --wal --yes");
     assert_ends(skipping.run(), 5, &["left out 1 key", "--certain", "--force"]);
     assert_eq!(keys(&logged, "app/"), "app/new value");
-    let (found, guessed) = undelete("--force", &["the value of 1 key: app/old", "can be missing"]);
+    let (found, guessed) = undelete("--force", &["the value of 1 key: app/old", "may be missing"]);
     assert_eq!(found, "app/new value app/old refused");
     let candidates = &guessed.json()["undecided"][0]["candidates"];
     assert_eq!(candidates[0]["value"], "refused");
@@ -102,7 +102,7 @@ fn keys_whose_lease_has_ended_are_skipped_or_renewed() {
     }
     logged.run("del app/lock");
     let mut terminal = Terminal::start(logged.tool("undelete app/lock --from old.db"));
-    terminal.wait_for("never to expire? [y/N]");
+    terminal.wait_for("without a lease? [y/N]");
     terminal.type_line("");
     assert_eq!(terminal.end().1, 0);
     assert_eq!(keys(&logged, "app/"), "app/k v");

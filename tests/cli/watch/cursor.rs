@@ -95,7 +95,7 @@ fn watch_waits_for_a_member_that_is_lost_at_the_start() {
     });
     let line = format!("watch gone --endpoints {}", proxy.endpoint());
     let mut running = Running::start(watch(server, &line, &cursor));
-    running.wait_for_stderr("continuing at any member that answers");
+    running.wait_for_stderr("reconnecting to any available member");
     put(server, "gone", "meanwhile");
     is_back.store(true, Ordering::SeqCst);
     assert_eq!(lines(&mut running, 3), ["PUT", "gone", "meanwhile"]);
@@ -184,7 +184,7 @@ fn cursor_of_another_watch_is_refused() {
     assert_eq!(running.signal(Signal::TERM).0, 143);
     for line in ["watch mine --prefix", "watch mine mines", "watch yours"] {
         let other = watch(server, line, &cursor).run().expect(2);
-        assert_refused(&other, "watch of other keys");
+        assert_refused(&other, "watch on different keys");
     }
     let stranger = Cluster::start(&newest(), 1, &[]);
     let other = watch(&stranger, "watch mine", &cursor).run().expect(2);

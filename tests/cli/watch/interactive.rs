@@ -100,7 +100,7 @@ fn mistake_ends_a_piped_but_not_a_typed_watch() {
         ("watch", "command type or key is not provided"),
         ("watch a --rev x", "invalid value 'x'"),
         ("watch a --nope", "--nope"),
-        ("watch a b c", "a range takes only a first key and an end"),
+        ("watch a b c", "a range takes only a start key and an end key"),
         ("watch a --", "found separator --"),
         ("watch 'a", "never closed"),
         ("watch \"\\q\"", "unknown escape"),
@@ -136,7 +136,7 @@ fn watch_ended_by_the_server_leaves_the_others_running() {
     put(&server, "gone", "4");
     assert_eq!(lines(&mut running, 3), ["PUT", "gone", "4"]);
     let (_, _, stderr) = running.signal(Signal::TERM);
-    assert!(stderr.contains("revision 2 was compacted, the oldest one is 4"), "{stderr}");
+    assert!(stderr.contains("revision 2 was compacted; the oldest available is 4"), "{stderr}");
     let alone = tool(&server, ["watch", "-i"]).stdin("watch gone --rev 2\n");
     alone.run().expect(1);
 }

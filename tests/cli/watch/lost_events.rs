@@ -54,7 +54,7 @@ fn watch_notices_a_restore_that_raises_the_revision() {
     assert_eq!(lines(&mut running, 3)[2], "newer");
     it.restore();
     let (code, _, stderr) = running.end();
-    assert!(code == 1 && stderr.contains("has begun again"), "{stderr}");
+    assert!(code == 1 && stderr.contains("raft log has started over"), "{stderr}");
 
     assert_ends(it.run(line), 2, &["was the cluster restored"]);
     let mut running = Running::start(it.tool(&format!("{line} --resync -o jsonl")));
@@ -81,7 +81,7 @@ fn watch_and_mirror_notice_the_way_back_to_data_that_is_ahead() {
     wait_for("the mirror", || count_keys(&copy, "app/order") == 1);
     it.member.exchange_data(&old);
     let (code, _, stderr) = watch.end();
-    assert!(code == 1 && stderr.contains("has other keys at revision 3"), "{stderr}");
+    assert!(code == 1 && stderr.contains("keys at revision 3 are not the same"), "{stderr}");
     let (code, _, stderr) = mirror.end();
     assert_eq!((code, count_keys(&copy, "app/order")), (5, 1), "{stderr}");
 }
@@ -109,7 +109,7 @@ fn stopped_watch_and_mirror_notice_the_way_back_also_after_a_compaction() {
     it.run(&mirror).expect(0);
 
     it.member.exchange_data(&old);
-    assert_ends(it.run(watch), 2, &["has other keys at revision 5"]);
+    assert_ends(it.run(watch), 2, &["keys at revision 5 are not the same"]);
     let mut running = Running::start(it.tool(&format!("{watch} --resync -o jsonl")));
     assert!(lines(&mut running, 3).concat().contains("app/lost"));
     let pruning = format!("{mirror} --prune");
@@ -182,11 +182,11 @@ fn mirror_with_a_file_notices_a_raised_restore_of_its_destination() {
         |copy: &Restorable, key: &str| copy.run(&format!("get {key}")).stdout_text().contains(key);
     put(&source, "m/1", "v");
     let mut running = mirror();
-    running.wait_for_stderr("are copied");
+    running.wait_for_stderr("copied all keys");
     running.signal(Signal::TERM);
     copy.restore();
     let mut running = mirror();
-    running.wait_for_stderr("the destination lacks mirrored changes");
+    running.wait_for_stderr("the destination is missing mirrored changes");
     wait_for("the key", || has(&copy, "m/1"));
 }
 
@@ -199,10 +199,10 @@ fn mirror_with_a_file_notices_a_destination_that_is_empty_again() {
     let mirror = || Running::start(tool(&source, words(&line)).in_folder(&folder));
     put(&source, "m/1", "v");
     let mut running = mirror();
-    running.wait_for_stderr("are copied");
+    running.wait_for_stderr("copied all keys");
     running.signal(Signal::TERM);
     copy.member.restart_empty();
-    mirror().wait_for_stderr("the destination lacks mirrored changes");
+    mirror().wait_for_stderr("the destination is missing mirrored changes");
 }
 
 #[test]
@@ -314,7 +314,7 @@ fn cursor_notices_the_way_back_by_a_deletion_and_with_a_filter() {
         lines(&mut running, count);
         running.signal(Signal::TERM);
         it.member.exchange_data(&old);
-        assert_ends(it.run(&watch), 2, &["has other keys", last]);
+        assert_ends(it.run(&watch), 2, &["are not the same as before", last]);
     }
 }
 
@@ -326,5 +326,5 @@ fn cursor_notices_the_way_back_behind_a_write_that_both_timelines_have() {
     lines(&mut running, 9);
     running.signal(Signal::TERM);
     it.member.exchange_data(&old);
-    assert_ends(it.run(watch), 2, &["has other keys"]);
+    assert_ends(it.run(watch), 2, &["are not the same as before"]);
 }

@@ -184,7 +184,7 @@ fn watch_of_a_compacted_revision_exits_with_1() {
         run(&server, "compaction --latest").expect(0);
         let ended = run(&server, "watch gone --rev 2").expect(1);
         assert!(
-            ended.stderr_text().contains("revision 2 was compacted, the oldest one is 4"),
+            ended.stderr_text().contains("revision 2 was compacted; the oldest available is 4"),
             "{ended}"
         );
         let ended = run(&server, "watch gone --rev 2 -o json").expect(1);

@@ -227,9 +227,9 @@ fn cursor_at_a_compacted_revision_exits_with_1_without_resync() {
             let ended = tool(&server, words(&line).chain([stopped.cursor().to_str().unwrap()]));
             let ended = ended.run().expect(1);
             let expected =
-                format!("revision {} was compacted, the oldest one is {now}", stopped.next);
+                format!("revision {} was compacted; the oldest available is {now}", stopped.next);
             assert!(ended.stderr_text().contains(&expected), "{ended}");
-            assert!(ended.stderr_text().contains("hint: --resync"), "{ended}");
+            assert!(ended.stderr_text().contains("hint: use --resync"), "{ended}");
         }
     }
 }
@@ -251,7 +251,7 @@ fn resync_reports_deletions_at_the_compacted_revision() {
             // The failing command ends the watch if an event arrives.
             let words = words.into_iter().chain([cursor.to_str().unwrap(), "--", "false"]);
             let ended = tool(&server, words).run().expect(1);
-            let expected = format!("the deletions of revision {} were compacted", stopped.next);
+            let expected = format!("the deletions in revision {} were compacted", stopped.next);
             assert!(ended.stderr_text().contains(&expected), "{ended}");
             let hint = format!("start with another cursor file and --rev {}", stopped.next + 1);
             assert!(ended.stderr_text().contains(&hint), "{ended}");

@@ -52,8 +52,8 @@ fn wait_exits_with_5_after_the_timeout() {
     put(server, "late", "1");
     for (line, state) in [
         ("late --absent", "'late' exists"),
-        ("late --value 2", "'late' has another value"),
-        ("late --grep 2", "'late' has another value"),
+        ("late --value 2", "'late' has a different value"),
+        ("late --grep 2", "'late' has a different value"),
         ("never", "'never' does not exist"),
         ("never --value ''", "'never' does not exist"),
     ] {

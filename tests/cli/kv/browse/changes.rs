@@ -77,11 +77,11 @@ fn writes_of_other_clients_are_never_overwritten() {
     let mut screen = start(server, "race/");
     screen.wait_for("version 1");
     screen.press("ataken\rmine\r");
-    screen.wait_for("'race/taken' exists");
+    screen.wait_for("'race/taken' already exists");
     screen.press("g");
     screen.wait_for("q quit");
     screen.press("m\x15race/taken\r");
-    screen.wait_for("'race/taken' exists");
+    screen.wait_for("'race/taken' already exists");
     // The other client writes between the question and the answer.
     let race = |screen: &mut Screen, keys: &str, key: &str| {
         screen.press(keys);
@@ -150,7 +150,7 @@ fn large_deletion_names_the_command_that_restores_it() {
     let mut screen = Screen::with_size(browse(server, "large/"), 24, 160);
     screen.wait_for("200 keys with this prefix");
     screen.press("m2\r");
-    screen.wait_for("too many for one transaction");
+    screen.wait_for("too many keys for one transaction");
     confirm(&mut screen, "d", "Delete 200 keys", "deleted 200 keys");
     let shown = screen.wait_for("restores them");
     let command = shown.split('`').nth(1).unwrap().trim_start_matches("etcdtool ");

@@ -110,12 +110,12 @@ fn key_that_cannot_be_a_file_leaves_nothing() {
     let cases = [
         ("z/../../escaped", "begins with a dot"),
         ("z/.hidden", "begins with a dot"),
-        ("z//y", "an empty part"),
-        ("z/", "an empty part"),
-        ("", "an empty part"),
-        ("/z", "end --strip-prefix with the slash"),
+        ("z//y", "empty path component"),
+        ("z/", "empty path component"),
+        ("", "empty path component"),
+        ("/z", "slash to the end of --strip-prefix"),
         ("a/b/c", "hint: rename the key, or"),
-        (&long_path, "the file system refuses its name"),
+        (&long_path, "the file system does not allow its name"),
     ];
     for (number, (name, reason)) in cases.into_iter().enumerate() {
         let prefix = format!("refused/{number}/");
@@ -131,7 +131,7 @@ fn key_that_cannot_be_a_file_leaves_nothing() {
     }
     let line = "export new --format files --prefix refused/0/ --strip-prefix refused/0/a/";
     let error = stderr_of(tool(server, words(line)).in_folder(&folder), 1);
-    assert!(error.contains("the key has another prefix"), "{error}");
+    assert!(error.contains("does not have that prefix"), "{error}");
     assert_eq!(listing(&folder), "empty");
 }
 
@@ -143,7 +143,7 @@ fn keys_with_a_lease_are_left_out_as_in_a_tree() {
     run(server, "put leased-files/lock x --lease f11e5").expect(0);
 
     let incomplete = export(&folder, "leased-files/", "default").expect(5);
-    let message = "left out 1 key with a lease, because files cannot hold leases";
+    let message = "skipped 1 key with a lease, because files cannot hold leases";
     assert!(incomplete.stderr_text().contains(message), "{incomplete}");
     export(&folder, "leased-files/", "skip --skip-leased").expect(0);
     export(&folder, "leased-files/", "drop --leases drop").expect(0);

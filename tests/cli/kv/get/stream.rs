@@ -108,7 +108,7 @@ fn stream_flag_needs_etcd_3_7() {
                 assert_eq!(streamed.stdout_text(), "asked/1\none\n");
             } else {
                 let streamed = streamed.expect(1);
-                let expected = "needs etcd 3.7, and the server is older";
+                let expected = "needs etcd 3.7, but the server is older";
                 assert!(streamed.stderr_text().contains(expected), "{streamed}");
             }
         }

@@ -61,5 +61,5 @@ fn revision_of_a_piped_backup_is_not_read_in_another_timeline() {
     for _ in 0..3 {
         member.tool(["put", "config", "other"]).run().expect(0);
     }
-    check(&member, 2, "the backups are of cluster");
+    check(&member, 2, "the backups belong to cluster");
 }

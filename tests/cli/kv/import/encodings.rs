@@ -61,7 +61,7 @@ fn incomplete_input_is_reported_with_a_hint() {
     let export = run(server, "export --prefix incomplete/").expect(0);
     let (text, _) = export.stdout_text().trim_end().rsplit_once('\n').unwrap();
     let refused = import_text(server, &format!("{text}\n"), "--keep-going").expect(1);
-    let hint = "hint: the keys before that were written; ";
+    let hint = "hint: the keys up to that point were written; ";
     assert!(refused.stderr_text().contains(hint), "{refused}");
 }
 
@@ -72,7 +72,7 @@ fn refused_file_has_a_hint_with_the_missing_flag() {
         (
             &b"refused/a\nZ\xfcrich\n"[..],
             "--format lines",
-            "line 2: its value is not UTF-8 text: name its encoding, for example --encoding windows-1252",
+            "line 2: its value is not UTF-8 text: specify its encoding, for example --encoding windows-1252",
         ),
         (b"key,value\nrefused/a,Z\xfcrich\n", "--format csv", "--encoding windows-1252"),
         (b"key,value,ttl\nrefused/a,1,60\n", "--format csv", "--columns key=key,value=value"),

@@ -179,7 +179,7 @@ fn import_reads_keys_of_etcds_v2_api() {
     let imported = import(server, &file, "").expect(5);
     let stderr = imported.stderr_text();
     assert!(stderr.starts_with("format: etcd-v2\n"), "{imported}");
-    assert!(stderr.contains("left out 1 key ('/v2/lock')"), "{imported}");
+    assert!(stderr.contains("skipped 1 key ('/v2/lock')"), "{imported}");
     import(server, &file, "--leases drop").expect(0);
     let got = run(server, "get /v2 --prefix").expect(0);
     assert_eq!(got.stdout_text(), "/v2/lock\n\n/v2/web\n10.0.0.7:80\n");
@@ -195,7 +195,7 @@ fn import_reads_keys_of_etcds_v2_api() {
     import(server, &file, "--format etcd-v2").expect(0);
     let error = r#"{"errorCode":100,"message":"Key not found","cause":"/x","index":6}"#;
     let refused = import_text(server, error, "").expect(1);
-    assert!(refused.stderr_text().contains("an error message of etcd"), "{refused}");
+    assert!(refused.stderr_text().contains("an etcd error message"), "{refused}");
 }
 
 #[test]
@@ -206,7 +206,7 @@ fn repeated_keys_are_reported_with_their_lines() {
     std::fs::write(&file, "key,value\nrow/a,1\nrow/b,1\nrow/a,2\nrow/b,1\n").unwrap();
     for flags in ["--dry-run", "-q"] {
         let finished = import(server, &file, flags).expect(0);
-        let message = "has 'row/a' on lines 2 and 4, and 1 more repeated key:";
+        let message = "contains 'row/a' on lines 2 and 4, and 1 more repeated key:";
         assert!(finished.stderr_text().contains(message), "{finished}");
     }
 }

@@ -159,7 +159,7 @@ fn import_reports_keys_that_it_may_have_written() {
 
 /// Whether a write is in flight when its member dies depends on the timing.
 fn assert_finished(code: i32, stderr: &str) {
-    let has_repeated = stderr.contains("repeating a write that got no response");
+    let has_repeated = stderr.contains("retrying a write that got no response");
     assert_eq!(code, if has_repeated { 8 } else { 0 }, "{stderr}");
 }
 

@@ -132,7 +132,7 @@ fn dry_run_shows_only_the_lease_of_an_equal_value() {
 fn removal_of_a_lease_warns_and_asks() {
     let server = SERVERS.newest();
     let keys = file("loses.yaml", "loses: 1\n");
-    let warning = "removes the lease of 1 key ('loses')";
+    let warning = "removes the lease from 1 key ('loses')";
     for flags in ["", "--skip-equal", "-o json -q", "--dry-run"] {
         run(server, "put loses 1 --ttl 600").expect(0);
         let done = import(server, &keys, &format!("--leases drop {flags}")).expect(0);

@@ -127,8 +127,8 @@ fn prefix_that_selects_no_key_is_refused_unless_a_key_has_its_first_folder() {
     for (flags, code, message) in [
         ("--prefix /slip/", 5, "--add-prefix /slip/"),
         ("--prefix /slip/ --dry-run", 5, "--add-prefix /slip/"),
-        ("--prefix /slip/ --force", 0, "leaves out 2 keys"),
-        ("--prefix slip/mail/", 0, "leaves out 2 keys"),
+        ("--prefix /slip/ --force", 0, "excludes 2 keys"),
+        ("--prefix slip/mail/", 0, "excludes 2 keys"),
         (&with_other, 0, ""),
     ] {
         let ended = import(server, &keys, flags).expect(code);
@@ -228,7 +228,7 @@ fn pipe_of_over_64_mib_is_streamed_and_not_pruned() {
     let padding = format!("{}\n", " ".repeat(1 << 20)).repeat(64);
     let text = lines("long/", 0..1) + &padding + "no JSON\n" + &lines("long/", 1..2);
     let refused = import_text(server, &text, "--prefix long/ --prune").expect(2);
-    assert!(refused.stderr_text().contains("more than 64 MiB"), "{refused}");
+    assert!(refused.stderr_text().contains("larger than 64 MiB"), "{refused}");
     import_text(server, &text, "").expect(1);
     assert_eq!(count_keys(server, "long/"), 2);
 }

@@ -203,7 +203,7 @@ fn lease_warnings_name_refused_reads_and_omit_refused_writes() {
     add_user_half(&server);
     let text = lines("no/", 0..1) + &lines("may/", 0..1);
     let done = import_as(&server, "half", &text, "--leases drop").run().expect(1);
-    assert!(done.stderr_text().contains("lease of 1 key ('may/00000')"), "{done}");
+    assert!(done.stderr_text().contains("lease from 1 key ('may/00000')"), "{done}");
     let done = import_as(&server, "half", &text, "--skip-equal --leases drop").run().expect(7);
     assert!(!done.stderr_text().contains("lease"), "{done}");
     let text = lines("unreadable/", 0..2) + &text;

@@ -71,7 +71,7 @@ fn several_files_are_imported_together() {
         for (files, message) in [
             ([first, second, second], "part 2 of the export is given twice"),
             ([&later, second, third], "parts of different exports"),
-            ([first, &at("undo"), third], "undoes an import: import it separately"),
+            ([first, &at("undo"), third], "is an undo file: import it separately"),
             ([first, Path::new("-"), third], "can be read only once"),
             ([first, Path::new("/dev/null"), third], "can be read only once"),
             ([first, &at("none"), third], "cannot read"),

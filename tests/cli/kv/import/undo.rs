@@ -138,7 +138,7 @@ fn dash_is_standard_input_and_no_undo_file() {
     assert_eq!(state(server, "dash/").len(), 2);
 
     let piped = import("", &std::fs::read(folder.path().join("-")).unwrap()).expect(1);
-    assert!(piped.stderr_text().contains("not a pipe"), "{piped}");
+    assert!(piped.stderr_text().contains("read from a pipe"), "{piped}");
 }
 
 #[test]

@@ -22,11 +22,15 @@ fn part_of_a_result_is_reported_once() {
     for format in ["-w json", "-w fields", "-o json"] {
         let first = stdout_of(server, &format!("get part/ --prefix --limit 1 {format}"));
         for arguments in ["keys.json", "-", "- --dry-run"] {
-            assert_eq!(import(&first, arguments).matches("only a part").count(), 1, "{format}");
+            assert_eq!(
+                import(&first, arguments).matches("only part of the result").count(),
+                1,
+                "{format}"
+            );
         }
 
         let pages = first + &stdout_of(server, &format!("get part/b {format}"));
-        assert!(!import(&pages, "-").contains("only a part"), "{format}");
+        assert!(!import(&pages, "-").contains("only part of the result"), "{format}");
     }
 }
 
@@ -63,11 +67,11 @@ fn lost_keys_are_reported_once_by_import_and_diff() {
     let imported = run("import a.yaml -o json").expect(0);
     assert_eq!(imported.json()["warnings"].as_array().unwrap().len(), 1, "{imported}");
     for done in [imported, run("diff a.yaml --prefix lost/").expect(0)] {
-        let expected = "gives no key in a.yaml: 'lost/tls'";
+        let expected = "empty map or list in a.yaml: 'lost/tls'";
         assert_eq!(done.stderr_text().matches(expected).count(), 1, "{done}");
     }
 
-    assert_eq!(import(r#"{"lost":{"tls":[]}}"#, "-").matches("gives no key").count(), 1);
+    assert_eq!(import(r#"{"lost":{"tls":[]}}"#, "-").matches("empty map or list").count(), 1);
 }
 
 #[test]
@@ -87,7 +91,10 @@ fn further_columns_are_ignored_with_one_warning() {
     for arguments in ["keys.json --format csv", "-", "- --quiet"] {
         let stderr = import(table, arguments);
         assert_eq!(stderr.matches("warning").count(), 1, "{stderr}");
-        assert!(stderr.contains(": Owner, Remarks; a value with a comma needs quotes"), "{stderr}");
+        assert!(
+            stderr.contains(": Owner, Remarks; a value that contains a comma needs quotes"),
+            "{stderr}"
+        );
     }
     assert_eq!(stdout_of(SERVERS.newest(), "get sheet/ --prefix --print-value-only"), "1\n2,5\n");
     assert!(!import(table, "- --columns key=key,value=value").contains("warning"));

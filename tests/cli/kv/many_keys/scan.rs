@@ -154,7 +154,7 @@ fn compaction_ends_a_consistent_scan_only() {
         };
         let kept = scan(connection, range(), options(1, true), overtake).await;
         let kept = kept.unwrap_err();
-        assert_eq!(kept.message(), "reading keys failed half-way");
+        assert_eq!(kept.message(), "reading keys failed partway through");
         assert_eq!(kept.etcdctl_text(), "etcdserver: mvcc: required revision has been compacted");
         let relaxed = scan(connection, range(), options(1, false), overtake).await;
         let (_, kvs) = relaxed.unwrap();
@@ -210,7 +210,7 @@ fn scan_waits_for_the_cluster_if_its_retry_policy_allows_it() {
         }
         output.clear();
         let waiting = tokio::spawn(start(give_up_after(None)));
-        while !output.text().contains("nothing listens there: trying again") {
+        while !output.text().contains("nothing is listening there: trying again") {
             assert!(!waiting.is_finished(), "{}", output.text());
             tokio::task::yield_now().await;
         }

@@ -29,7 +29,7 @@ fn too_large_values_are_refused_with_a_hint() {
                 "{refused}"
             );
             assert!(
-                stderr.contains("hint: the servers' --max-request-bytes is the limit"),
+                stderr.contains("hint: the limit is the servers' --max-request-bytes"),
                 "{refused}"
             );
         }

@@ -63,7 +63,7 @@ fn mirror_deletes_only_keys_that_it_has_written() {
 fn assert_one_deleted_and_none_kept(finished: &Finished, destination: &Cluster) {
     let url = &destination.endpoints[0];
     let expected = format!(
-        "mirroring to {url}\nall keys as of revision 3 are copied\ndeleted 1 key that only the destination had\n"
+        "mirroring to {url}\ncopied all keys as of revision 3\ndeleted 1 key that only the destination had\n"
     );
     assert_eq!(finished.stderr_text(), expected);
 }
@@ -96,10 +96,7 @@ fn mirror_prune_refuses_an_empty_source() {
     run(&destination, "put k/kept 1").expect(0);
     let line = format!("mirror --once --yes --prune --prefix k/ {}", destination.endpoints[0]);
     let refused = run(&source, &line).expect(5);
-    assert!(
-        refused.stderr_text().contains("check that the source is the right cluster"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("check the source cluster"), "{refused}");
     run(&source, &format!("{line} --dry-run")).expect(5);
     assert_eq!(keys(&destination, "k/").len(), 1);
     run(&destination, "del k/kept").expect(0);
@@ -227,7 +224,7 @@ fn mirror_copies_no_reserved_keys() {
     run(&source, "put copy/a 1").expect(0);
     let words = ["mirror", "--prefix=copy/", "--dest-prefix=", destination.endpoints[0].as_str()];
     let mut mirror = Running::start(tool(&source, words));
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
     run(&source, "put copy/__etcdtool/mirror/y 1").expect(0);
     run(&source, "put copy/b 1").expect(0);
     wait_for("the last key", || keys(&destination, "b").contains_key("b"));

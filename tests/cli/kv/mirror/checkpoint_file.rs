@@ -64,7 +64,7 @@ fn mirror_with_a_checkpoint_file_loses_nothing() {
     // A destination that has lost its data gets it again.
     destination.restart_empty();
     let mut mirror = start(&destination);
-    mirror.wait_for_stderr("the destination lacks mirrored changes");
+    mirror.wait_for_stderr("the destination is missing mirrored changes");
     wait_for("equal keys on both sides", || is_same(&destination));
     mirror.signal(Signal::INT);
 }
@@ -91,7 +91,7 @@ fn checkpoint_file_of_another_mirror_is_refused() {
     refused(once(&source, "l/", url), ", mirrored to \"k/\"");
     refused(once(&destination, "k/", &source.endpoints[0]), "it belongs to \"k/\" of cluster");
     let third = cluster();
-    refused(once(&source, "k/", &third.endpoints[0]), "another destination");
+    refused(once(&source, "k/", &third.endpoints[0]), "different destination");
     assert_eq!(run(&third, "count k/ --prefix").stdout_text(), "0\n");
 
     let whole = std::fs::read_to_string(&file).unwrap();

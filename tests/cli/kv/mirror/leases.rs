@@ -78,7 +78,7 @@ fn once_gives_each_lease_a_counterpart_that_the_next_run_finds() {
     put(&source, "k/config", "1");
 
     let first = mirror("").expect(0);
-    let expiry = "3 copies have a lease and will expire, the first in ";
+    let expiry = "3 copies have a lease and will expire unless the mirror runs again in time (next expiry in ";
     assert!(first.stderr_text().contains(expiry), "{first}");
     assert_eq!(contents(&source), contents(&destination));
     assert_eq!(["k/lock", "k/token"].map(|key| granted_ttl(&destination, key)), [60, 3_600]);
@@ -183,7 +183,7 @@ fn restarted_mirror_repairs_expired_copies_and_spares_the_keys_of_others() {
 
     let mut mirror = start(&source, &destination, "--prefix k/");
     mirror.wait_for_stderr("repaired 1 copy");
-    mirror.wait_for_stderr("3 leased keys have another value or lease");
+    mirror.wait_for_stderr("3 leased keys have a different value or lease");
     let mut copies = keys(&destination, "k/");
     assert_ne!(copies.remove("k/expired").unwrap().lease, PERMANENT);
     assert_eq!(copies, others);
@@ -216,7 +216,7 @@ fn expired_counterpart_loses_no_change() {
     put_leased(&source, "k/lock", "me", &original);
     put(&source, "k/revoked-user", "1");
     let mut mirror = start(&source, &destination, "--prefix k/");
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
 
     expire_all(&destination);
     let txn = format!("\nput k/second me --lease {original}\ndel k/revoked-user\n\n\n");
@@ -236,7 +236,7 @@ fn counterpart_gets_the_minimum_if_the_source_does_not_report_the_ttl() {
         silent.endpoint()
     );
     let mut mirror = Running::start(tool(&source, words(&line)));
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
 
     put_leased(&source, "k/session", "me", &grant(&source, 3_600));
     put(&source, "k/config", "1");
@@ -295,7 +295,7 @@ fn running_mirror_renews_copies_without_its_source_and_revokes_unused_counterpar
 fn mirror_within_one_cluster_keeps_no_original_alive() {
     let cluster = cluster();
     let mut mirror = start(&cluster, &cluster, "--prefix k/ --dest-prefix copy/ --lease-ttl 3");
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
     put_leased(&cluster, "k/lock", "me", &grant(&cluster, 4));
     wait_for("the copy", || lease_of(&cluster, "copy/lock").is_some_and(|id| id != PERMANENT));
     wait_for("both leases to end", || leases(&cluster).is_empty());
@@ -436,7 +436,7 @@ fn random_writes_kills_and_expiries_end_with_equal_clusters() {
         let mut random = Rng::with_seed(seed);
         let flags = format!("--prefix k/ --lease-ttl 3 {checkpoint}");
         let mut mirror = start(&source, &destination, &flags);
-        mirror.wait_for_stderr("are copied");
+        mirror.wait_for_stderr("copied all keys");
 
         // A counterpart of a long lease is renewed only after a third of its TTL, so each lease is
         // short, and has a holder.

@@ -122,7 +122,7 @@ fn hint_for_the_second_cluster_does_not_name_the_settings_of_the_first() {
         (format!("mirror {dead} --once --give-up-after 1s"), "check the destination's endpoints"),
         (format!("copy a/ b/ --to {dead}"), "check the destination's endpoints"),
         (format!("diff {} {dead}", source.endpoints[0]), "check that cluster's endpoints"),
-        (format!("copy a/ b/ --to {}", locked.endpoints[0]), "give --dest-user"),
+        (format!("copy a/ b/ --to {}", locked.endpoints[0]), "pass --dest-user"),
     ] {
         let failed = run(&source, &line);
         assert!(failed.stderr_text().contains(expected), "{failed}");

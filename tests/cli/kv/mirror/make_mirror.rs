@@ -184,7 +184,10 @@ fn make_mirror_reports_a_compacted_revision() {
         let line = format!("make-mirror --rev 2 {}", destination.endpoints[0]);
         let ended = run(&source, &line).expect(1);
         let stderr = ended.stderr_text();
-        assert!(stderr.contains("revision 2 of the source is gone, the oldest is 4"), "{ended}");
+        assert!(
+            stderr.contains("revision 2 of the source is gone; the oldest available is 4"),
+            "{ended}"
+        );
         let ended = run(&source, &format!("{line} -o json")).expect(1);
         assert_eq!(ended.json(), serde_json::json!([]));
     }
@@ -311,7 +314,7 @@ fn make_mirror_fails_if_its_destination_restarts_empty() {
     put(source, "emptied/a", "1");
     let line = ["make-mirror", "--prefix", "emptied/", "-v", &destination.url];
     let mut running = Running::start(tool(source, line));
-    running.wait_for_stderr("are copied");
+    running.wait_for_stderr("copied all keys");
 
     destination.restart_empty();
     put(source, "emptied/b", "1");
@@ -440,7 +443,7 @@ fn make_mirror_notices_a_restored_source_that_has_overtaken_the_old_one() {
         put(&source, "1");
         let line = ["make-mirror", &destination.endpoints[0], "--prefix", &prefix, "-v"];
         let mut running = Running::start(source.tool(line));
-        running.wait_for_stderr("are copied");
+        running.wait_for_stderr("copied all keys");
         wait_for("the watch", || metric(&source.url, "etcd_debugging_mvcc_watcher_total") > 0.0);
         if keys == 2 {
             put(&source, "2");

@@ -15,15 +15,15 @@ use crate::support::{
 fn mirror_warns_of_dropped_leases() {
     let (source, destination) = (cluster(), cluster());
     let mut mirror = start(&source, &destination, "--leases drop");
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
     run(&source, "put leader a --ttl 10m").expect(0);
-    mirror.wait_for_stderr("without their lease");
+    mirror.wait_for_stderr("no lease at the destination");
     wait_for("the key", || run(&destination, "get leader --exit-code").code == 0);
     mirror.signal(Signal::INT);
     run(&source, "put other a --ttl 10m").expect(0);
     for flags in ["--leases drop --dry-run", "--leases drop -o json"] {
         let finished = once(&source, &destination, flags).expect(0);
-        let warning = "without their lease at the destination: 2";
+        let warning = "2 leased keys have no lease at the destination";
         assert!(finished.stderr_text().contains(warning), "{finished}");
     }
 }

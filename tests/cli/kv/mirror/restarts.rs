@@ -108,7 +108,7 @@ fn mirror_notices_deletions_at_the_compacted_revision() {
         run(&source, "put k/gone 1").expect(0);
         run(&source, "put k/stays 1").expect(0);
         let mut mirror = start(&source, &destination, "--prefix k/");
-        mirror.wait_for_stderr("all keys as of revision 3 are copied");
+        mirror.wait_for_stderr("copied all keys as of revision 3");
         mirror.signal(Signal::INT);
         run(&source, "del k/gone").expect(0);
         run(&source, "compact --latest").expect(0);
@@ -133,7 +133,7 @@ fn mirror_prune_compares_all_keys_at_each_start() {
     run(&source, "put k/b 1").expect(0);
     wait_for("the key", || keys(&destination, "k/").contains_key("k/b"));
     let (_, _, stderr) = mirror.signal(Signal::INT);
-    assert!(!stderr.contains("are copied"), "{stderr}");
+    assert!(!stderr.contains("copied all keys"), "{stderr}");
     assert_eq!(keys(&destination, "k/").len(), 3);
     let _mirror = start(&source, &destination, "--prefix k/ --prune --yes");
     wait_until_equal(&source, &destination);
@@ -170,7 +170,7 @@ fn mirror_refuses_a_restored_source_until_it_is_forced() {
 
     let finished = source.tool(words.into_iter().chain(["--force"])).run().expect(0);
     mirror(&source, &["k/e"]);
-    assert!(finished.stderr_text().contains("the source lacks changes"), "{finished}");
+    assert!(finished.stderr_text().contains("the source is missing changes"), "{finished}");
     let names = run(&destination, "get k/ --prefix --count-only").expect(0);
     assert_eq!(names.stdout_text(), "5\n");
 }
@@ -186,15 +186,15 @@ fn running_mirror_notices_a_restore_of_the_source() {
     let [mut mirror, mut unforced] = ["--force", "--dest-prefix=l/"]
         .map(|flag| Running::start(source.tool(["mirror", "--prefix=k/", flag, url])));
     for mirror in [&mut mirror, &mut unforced] {
-        mirror.wait_for_stderr("all keys as of revision 5 are copied");
+        mirror.wait_for_stderr("copied all keys as of revision 5");
     }
     source.restart_empty();
     source.tool(["put", "k/e", "1"]).run().expect(0);
     assert_eq!(unforced.end().0, 5);
     assert!(!keys(&destination, "l/").contains_key("l/e"));
 
-    mirror.wait_for_stderr("the source lacks changes");
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("the source is missing changes");
+    mirror.wait_for_stderr("copied all keys");
     source.tool(["put", "k/f", "1"]).run().expect(0);
     wait_for("both keys", || {
         let copied = keys(&destination, "k/");
@@ -224,11 +224,11 @@ fn mirror_notices_a_restored_source_with_a_higher_revision() {
         put(&source, key);
     }
     let finished = once(&source);
-    assert!(finished.stderr_text().contains("the source lacks changes"), "{finished}");
+    assert!(finished.stderr_text().contains("the source is missing changes"), "{finished}");
     let finished = once(&source);
     let url = &destination.endpoints[0];
     let expected = format!(
-        "mirroring to {url}\nall keys as of revision 4 are copied\n1 key exists only at the destination; --prune deletes it\n"
+        "mirroring to {url}\ncopied all keys as of revision 4\n1 key exists only at the destination; --prune deletes it\n"
     );
     assert_eq!(finished.stderr_text(), expected);
 }
@@ -246,7 +246,7 @@ fn mirror_waits_for_a_source_that_is_down() {
     let mut mirror = Running::start(source.tool(words));
     mirror.wait_for_stderr("waiting until both clusters respond");
     source.restart();
-    mirror.wait_for_stderr("all keys as of revision 2 are copied");
+    mirror.wait_for_stderr("copied all keys as of revision 2");
     run(&destination, "get k/a --exit-code").expect(0);
 }
 
@@ -258,7 +258,7 @@ fn mirror_gives_up_on_a_frozen_destination() {
     let limit = "--give-up-after=4s --command-timeout=4s";
     let line = format!("mirror --prefix=k/ {} {limit}", destination.endpoints[0]);
     let mut mirror = Running::start(tool(&source, words(&line)));
-    mirror.wait_for_stderr("are copied");
+    mirror.wait_for_stderr("copied all keys");
     signal(destination.pids[0], Signal::STOP);
     run(&source, "put k/b 1").expect(0);
     let written = Instant::now();

@@ -86,7 +86,7 @@ fn preview_names_a_missing_lease() {
         ("import keys.jsonl --leases keep --atomic", 4, 4),
     ] {
         let preview = site.run(&format!("{line} --dry-run")).expect(preview_code);
-        assert_reports(&preview, &site.expand("warning: the lease LEASE does not exist"));
+        assert_reports(&preview, &site.expand("warning: lease LEASE does not exist"));
         site.run(line).expect(code);
     }
 
@@ -116,7 +116,8 @@ fn import_names_the_file_that_wins() {
         [("--if-absent", "earlier", "localhost"), ("", "later", "internal")]
     {
         let line = format!("import base.yaml prod.yaml {flags}");
-        let note = format!("note: several files have 1 key ('files/db'): the {winner} file wins");
+        let note =
+            format!("note: several files contain 1 key ('files/db'): the {winner} file wins");
         assert_reports(&site.run(&format!("{line} --dry-run")).expect(0), &note);
         assert!(!site.run(&line).expect(0).stderr_text().contains("note"));
         assert_eq!(site.run("get @db --raw").stdout_text(), value);
@@ -154,11 +155,11 @@ fn warnings_come_before_the_prompt() {
     let mirror = format!("{MIRROR} --once --leases drop");
     #[rustfmt::skip]
     let cases = [
-        ("copy @src/ @dst/", "Overwrite 3 keys?", "begin to expire"),
-        ("rename @src/ @dst/ --overwrite", "Rename 4 keys, overwriting 3?", "begin to expire"),
+        ("copy @src/ @dst/", "Overwrite 3 keys?", "would get a lease"),
+        ("rename @src/ @dst/ --overwrite", "Rename 4 keys, overwriting 3?", "would get a lease"),
         ("import tree.yaml --prefix @dst/ --leases drop", "Overwrite 2 keys?", "--prefix leaves out 1 key"),
         ("revert @src/ --prefix --rev REVISION", "Write 2 keys?", "never expire"),
-        (&mirror, "Overwrite 3 keys at the destination?", "without their lease at the destination"),
+        (&mirror, "Overwrite 3 keys at the destination?", "no lease at the destination"),
     ];
     for (line, prompt, warning) in cases {
         let shown = site.before_prompt(line, prompt);
@@ -181,7 +182,7 @@ fn wrong_direction_of_a_mirror_is_refused_and_is_shown_before_a_forced_prompt() 
         assert_reports(&site.run(&format!("{back} {flag}")).expect(5), danger);
     }
     let forced = format!("{back} --force");
-    let shown = site.before_prompt(&forced, "Delete 1 key that only the destination has?");
+    let shown = site.before_prompt(&forced, "Delete 1 key found only at the destination?");
     assert!(shown.contains(danger), "{shown}");
     assert_eq!(site.run(&forced).expect(0).stderr_text().matches(danger).count(), 1);
 }
@@ -194,7 +195,7 @@ fn mirror_reads_its_checkpoint_file_without_a_lock() {
     assert_eq!(site.folder.path().read_dir().unwrap().count(), 0);
 
     let mut running = Running::start(site.tool(&mirror));
-    running.wait_for_stderr("are copied");
+    running.wait_for_stderr("copied all keys");
     let beside = site.run(&format!("{mirror} --dry-run")).expect(0);
     assert!(!beside.stderr_text().contains("warning"), "{beside}");
 }
@@ -267,7 +268,10 @@ fn mirror_announces_no_deletions_after_a_restore_of_its_source() {
         source.tool(words(line)).run().expect(0);
     }
 
-    assert_reports(&mirror(&source, "--prune --dry-run").expect(5), "the source lacks changes");
+    assert_reports(
+        &mirror(&source, "--prune --dry-run").expect(5),
+        "the source is missing changes",
+    );
     mirror(&source, "--prune").expect(5);
     mirror(&source, "--dry-run").expect(5);
     assert_eq!(mirror(&source, "--force --dry-run -o json").expect(0).json()["deletes"], 0);

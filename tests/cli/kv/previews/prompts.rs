@@ -75,7 +75,7 @@ fn mirror_asks_each_question_once() {
     terminal.wait_for("Overwrite 2 keys at the destination? [y/N] ");
     site.prepare("put @dst/late v --endpoints DESTINATION");
     terminal.type_line("y");
-    let shown = terminal.wait_for("that only the destination has? [y/N] ");
+    let shown = terminal.wait_for("found only at the destination? [y/N] ");
     assert!(shown.contains("Delete 1 key "), "{shown}");
     site.prepare("put @dst/later v --endpoints DESTINATION");
     terminal.type_line("y");

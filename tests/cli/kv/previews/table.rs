@@ -192,7 +192,7 @@ fn compare_keys(line: &str, announced: &Value, effect: &Effect) {
 fn compare_expiry(preview: &Finished, effect: &Effect) {
     for (text, keys) in [
         ("created with a lease", effect.written(|old, new| old.is_none() && new != 0)),
-        ("begin to expire", effect.written(|old, new| old == Some(0) && new != 0)),
+        ("would get a lease", effect.written(|old, new| old == Some(0) && new != 0)),
         ("never expire", effect.written(|old, new| old.is_some_and(|it| it != 0) && new == 0)),
     ] {
         let message = preview.stderr_text().lines().find(|line| line.contains(text));

@@ -231,5 +231,5 @@ fn txn_refused_by_the_server_has_a_hint() {
     txn_from_stdin(server, "\nput twice x\nput twice y\n\n\n").expect(1);
     let many: String = (0..200).map(|n| format!("put many/{n} x\n")).collect();
     let refused = txn_from_stdin(server, &format!("\n{many}\n\n")).expect(1);
-    assert!(refused.stderr_text().contains("--max-txn-ops is the limit"), "{refused}");
+    assert!(refused.stderr_text().contains("the limit is the servers' --max-txn-ops"), "{refused}");
 }

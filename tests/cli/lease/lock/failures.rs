@@ -85,7 +85,7 @@ fn lock_that_was_never_held_exits_with_3_even_if_its_lease_may_remain() {
         signal_others(Signal::STOP);
         let stderr = stderr_of(tool(&cluster, words(&line)), 3);
         signal_others(Signal::CONT);
-        assert!(stderr.contains("ghost/quorum may stay held"), "{stderr}");
+        assert!(stderr.contains("'ghost/quorum' may stay held"), "{stderr}");
         assert!(stderr.contains("lease revoke"), "{stderr}");
     }
 }

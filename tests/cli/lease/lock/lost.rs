@@ -21,7 +21,7 @@ fn revoked_lease_ends_the_command() {
         let (code, _, stderr) = running.end();
         assert_eq!(code, 8);
         assert!(
-            stderr.contains("error: the lock lost/revoked was lost, and sh was terminated"),
+            stderr.contains("error: the lock 'lost/revoked' was lost, and sh was terminated"),
             "{stderr}"
         );
         assert!(stderr.contains("hint: another client may hold it by now"), "{stderr}");
@@ -149,7 +149,7 @@ fn success_after_the_loss_of_the_lock_exits_with_8() {
         server.version.program("etcdctl").display()
     );
     let ran = locked(server, "lock lost/late", &script).run().expect(8);
-    assert!(ran.stderr_text().contains("the lock lost/late was lost"), "{ran}");
+    assert!(ran.stderr_text().contains("the lock 'lost/late' was lost"), "{ran}");
 }
 
 /// etcdctl watches the lease only without a command, and then exits with 1.

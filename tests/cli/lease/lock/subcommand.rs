@@ -38,7 +38,7 @@ fn flag_after_the_command_is_reported_before_the_command_runs() {
     for program in [tool(server, line), drop_in(server, line)] {
         let done = program.started_by(&with_job).run().expect(0);
         let stderr = done.stderr_text();
-        assert!(stderr.starts_with("warning: lock takes '-q' for itself"), "{done}");
+        assert!(stderr.starts_with("warning: '-q' went to lock"), "{done}");
         assert!(stderr.contains(" lock flags -- bash <…>`"), "{done}");
         assert!(stderr.ends_with("\ngot apply\n"), "{done}");
     }

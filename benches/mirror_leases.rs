@@ -32,7 +32,7 @@ pub(crate) fn main() {
             from.address()
         );
         let mut mirror = Running::start(tool(source, words(&line)));
-        mirror.wait_for_stderr("are copied");
+        mirror.wait_for_stderr("copied all keys");
 
         let mut lags = block_on(lags(source, destination, seconds * LEASES_PER_SECOND));
         lags.sort_unstable();

@@ -85,7 +85,7 @@ fn everything_is_allowed_without_authentication() {
     let cluster = with_users(&newest());
     for (line, printed, warning) in [
         ("can-i write k", "yes\n", "authentication is off"),
-        ("can-i write z --as one", "yes\n", "once it is on, one may not"),
+        ("can-i write z --as one", "yes\n", "once it is on, one will not be allowed"),
         ("who-can write z", "root\ntwo\n", "the list applies once it is on"),
     ] {
         let answer = run(&cluster, &format!("auth {line}")).expect(0);

@@ -295,11 +295,12 @@ fn apply_keeps_root_and_the_access_of_its_own_user() {
         setup.user = Some("admin");
         let before = setup.stdout("auth export");
         for (file, flags) in [(SHOP, "--prune"), ("roles: {r: }\nusers: {admin: }", "")] {
-            let reason = "revokes the root role from admin, and this command runs as that user";
+            let reason =
+                "revokes the root role from admin, and this command is running as that user";
             assert_error(setup.apply(file, flags), 5, reason);
         }
         let kept = setup.apply("users: {root: {roles: []}}", "");
-        assert_error(kept, 0, "the user root keeps the role root");
+        assert_error(kept, 0, "root user keeps the root role");
         assert_eq!(setup.stdout("auth export"), before);
 
         setup.user = Some("root");
@@ -316,7 +317,7 @@ fn restricted_user_gets_the_reason_of_the_refusal() {
         setup.apply(SHOP, "").expect(0);
         setup.user = Some("alice");
         for line in ["auth export", "auth apply auth.yaml"] {
-            assert_error(setup.run(line), 7, "needs the role root");
+            assert_error(setup.run(line), 7, "needs the root role");
         }
     }
 }

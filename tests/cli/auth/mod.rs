@@ -72,7 +72,7 @@ fn auth_enable_offers_to_create_root_on_a_terminal() {
         let cluster = Cluster::start(&version, 1, &[]);
         let offer = |answer: &str| {
             let mut terminal = Terminal::start(tool(&cluster, words("auth enable")));
-            terminal.wait_for("Create it with the role root, and turn authentication on? [y/N] ");
+            terminal.wait_for("Create it with the root role, and turn authentication on? [y/N] ");
             terminal.type_line(answer);
             terminal
         };
@@ -95,7 +95,7 @@ fn auth_enable_with_yes_acts_on_a_terminal_as_in_a_script() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let enable = || Terminal::start(tool(&cluster, words("auth enable --yes"))).end();
     let (shown, code) = enable();
-    assert!(code == 5 && shown.contains("there is no user root"), "{shown}");
+    assert!(code == 5 && shown.contains("no root user"), "{shown}");
     let add = tool(&cluster, words("user add root --new-password-stdin"));
     add.stdin("pw\n").run().expect(0);
     assert_eq!(enable().1, 0);

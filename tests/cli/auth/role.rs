@@ -73,7 +73,7 @@ fn root_role_has_all_permissions() {
         assert_eq!(role["permissions"], all);
         for line in ["grant-permission root read k", "revoke-permission root k"] {
             let done = run(server, &format!("role {line}")).expect(0);
-            assert!(done.stderr_text().contains("root always has all permissions"), "{done}");
+            assert!(done.stderr_text().contains("root role always has all permissions"), "{done}");
         }
         run(server, "role delete root").expect(0);
     });

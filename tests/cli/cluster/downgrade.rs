@@ -65,7 +65,7 @@ fn downgrade_is_validated_enabled_and_cancelled() {
             status["endpoints"][0]["status"]["storage_version"] == format!("{below}.0")
         });
         let upgrade = run(server, "upgrade check").expect(5);
-        let advice = format!("To go on, install etcd {below} for m1");
+        let advice = format!("install etcd {below} on m1");
         assert!(upgrade.stdout_text().contains(&advice), "{upgrade}");
         let table = run(server, "endpoint status -o table").expect(0);
         assert!(table.stdout_text().contains(&format!(" to {below}.0 ")), "{table}");
@@ -123,7 +123,7 @@ fn downgrade_needs_all_members() {
     let reason = "no response from m3";
     assert!(refused.stderr_text().contains(reason), "{refused}");
     let unknown = run(&cluster, "downgrade status").expect(6);
-    let step = "next: restart no other member until m3 responds";
+    let step = "next: do not restart any other member yet: m3";
     assert!(unknown.stdout_text().contains(step), "{unknown}");
     let status = run(&cluster, "endpoint status -o json").expect(6).json();
     let target = &status["endpoints"][0]["status"]["downgrade_target"];

@@ -93,7 +93,9 @@ impl Three {
 }
 
 fn warnings(finished: &Finished) -> usize {
-    finished.stderr_text().matches("warning: could not move the leadership").count()
+    let starts =
+        ["warning: could not transfer leadership", "warning: could not move the leadership"];
+    starts.iter().map(|start| finished.stderr_text().matches(start).count()).sum()
 }
 
 #[test]
@@ -105,7 +107,7 @@ fn leader_hands_over_before_it_is_removed() {
         let removed = three.run("member remove m3").expect(0);
         assert!(removed.stdout_text().contains(" removed from cluster "), "{removed}");
         assert_eq!(removed.stdout_text().lines().count(), 1, "{removed}");
-        assert!(removed.stderr_text().contains("moving the leadership: m3 ("), "{removed}");
+        assert!(removed.stderr_text().contains("transferring leadership: m3 ("), "{removed}");
         assert_eq!(three.handovers(), before + 1);
     }
 }
@@ -208,12 +210,12 @@ fn other_removals_move_nothing() {
         |three| wait_for("the removal", || three.run("member remove m3 --force").code == 0),
         |three| {
             let removed = three.run(&format!("member remove m3 {}", three.hiding(&[0, 1])));
-            assert!(!removed.stderr_text().contains("the leadership"), "{removed}");
+            assert!(!removed.stderr_text().contains("leadership"), "{removed}");
             removed.expect(0);
         },
         |three| {
             let removed = three.run(&format!("member remove m3 {}", three.hiding(&[2])));
-            assert!(!removed.stderr_text().contains("the leadership"), "{removed}");
+            assert!(!removed.stderr_text().contains("leadership"), "{removed}");
             removed.expect(0);
         },
         |three| {
@@ -240,7 +242,7 @@ fn removal_goes_on_after_a_failed_handover() {
         let three = Three::start(&newest(), &[]);
         let flags = three.refusing(*status, || {});
         let removed = three.run(&format!("member remove m3 {flags}")).expect(0);
-        assert!(removed.stderr_text().contains("moving the leadership"), "{removed}");
+        assert!(removed.stderr_text().contains("transferring leadership"), "{removed}");
         assert_eq!(warnings(&removed), *expected_warnings, "{removed}");
     });
 }
@@ -256,7 +258,7 @@ fn removal_is_refused_if_a_follower_has_died_during_the_handover() {
         wait_for("the follower's end", || std::net::TcpStream::connect(&address).is_err());
     });
     let refused = three.run(&format!("member remove m3 {flags}"));
-    let texts = ["the cluster has changed during the handover", "would lose its quorum"];
+    let texts = ["changed during the handover", "would lose its quorum"];
     assert_eq!(warnings(&assert_ends(refused, 5, &texts)), 1);
     assert_eq!(started_calls(&three.0.client_urls[1], "MemberRemove"), 0);
 }

@@ -321,7 +321,7 @@ fn write_without_an_outcome_is_listed_and_can_be_dropped() {
             .sh(&format!("etcdtool member recover {other} {best} --in-place --force"))
             .expect(5);
         assert!(
-            ["is a better survivor", "are a quorum"]
+            ["is a better survivor", "form a quorum"]
                 .iter()
                 .all(|it| worse.stderr_text().contains(it)),
             "{worse}"
@@ -395,6 +395,6 @@ fn members_are_known_on_each_release() {
         assert!(printed.stdout_text().contains(&replace), "{printed}");
         assert!(!printed.stdout_text().contains(", a learner"), "{printed}");
         let again = site.sh(recover).expect(5);
-        assert!(again.stderr_text().contains("needs no recovery"), "{again}");
+        assert!(again.stderr_text().contains("does not need to be recovered"), "{again}");
     });
 }

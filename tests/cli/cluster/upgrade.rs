@@ -78,7 +78,7 @@ fn members_of_an_earlier_patch_do_not_have_the_target() {
         assert!(later.stdout_text().contains(text), "{later}");
     }
     let reached = run(&cluster, "upgrade check --to 3.7.0").expect(0);
-    assert!(reached.stdout_text().starts_with("all members have"), "{reached}");
+    assert!(reached.stdout_text().starts_with("all members run"), "{reached}");
 }
 
 #[test]
@@ -89,9 +89,9 @@ fn upgrade_is_refused_with_the_reason() {
     let earlier = earlier_patch(&cluster);
     let url = earlier.url();
     let through = format!("--endpoints {url} --endpoint-map {}={url}", cluster.endpoints[0]);
-    expect_refusal(check(&through), "and the upgrade to 3.6 needs 3.5.32 or later");
+    expect_refusal(check(&through), "the upgrade to 3.6 needs 3.5.32 or later");
     expect_refusal(check("--to 3.7"), "upgrade from 3.5 to 3.6 first");
-    expect_refusal(check("--to v3.4.1"), "so that 3.4 is a downgrade");
+    expect_refusal(check("--to v3.4.1"), "3.4 would be a downgrade");
     expect_refusal(check("--endpoints 127.0.0.1:1"), "the members cannot be listed");
     check("--to three").expect(2);
     check("--flags-from /no/such/file").expect(2);
@@ -113,7 +113,7 @@ fn upgrade_is_refused_with_the_reason() {
 fn upgrade_to_an_older_version_is_refused() {
     let cluster = Cluster::start(&newest_since(&[3, 5]), 1, &[]);
     let checked = run(&cluster, "upgrade check --to 3.4 -o json");
-    expect_refusal(checked, "so that 3.4 is a downgrade");
+    expect_refusal(checked, "3.4 would be a downgrade");
 }
 
 /// Sends a request to the v2 API of a member.
@@ -151,7 +151,7 @@ fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
         }
     };
     let check_upgrade = |members: &Members| members.tool(words("upgrade check -o json")).run();
-    let reason = "m1 has data of the v2 API, with which etcd 3.6 would not start";
+    let reason = "m1 has v2 API data, which would prevent etcd 3.6";
     let restart = |members: &mut Members, flags: &[&str]| {
         members.stop(0);
         members.start_one(0, &old, flags);
@@ -207,7 +207,7 @@ fn v2_api_must_be_off_but_its_data_can_be_skipped() {
     members.stop(0);
     members.start_one(0, &old, &[skip]);
     write(&members);
-    expect_refusal(check(&members).run(), "would not start: restart it with --snapshot-count=1");
+    expect_refusal(check(&members).run(), "from starting: restart it with --snapshot-count=1");
 
     members.stop(0);
     members.start_one(0, &old, &[skip, "--snapshot-count=1"]);
@@ -245,10 +245,10 @@ fn log_entries_of_3_5_prevent_an_upgrade_to_3_7() {
         let check = members.tool(words("upgrade check --to 3.7"));
         check.without_other_processes().run()
     };
-    let unknown = "the files of m1 were not searched for log entries of etcd 3.5";
+    let unknown = "the files of m1 were not searched for etcd 3.5 log entries";
     let checked = check_elsewhere(&members).expect(0);
     assert!(checked.stdout_text().contains(unknown), "{checked}");
-    let reason = "m1 has log entries of etcd 3.5, with which etcd 3.7 would not start";
+    let reason = "m1 has etcd 3.5 log entries, which would prevent etcd 3.7";
     expect_refusal(check_upgrade(&members), reason);
     expect_refusal(members.tool(words("upgrade check --to 3.7.3 -o json")).run(), "use --to 3.7.4");
     let skipped = members.tool(words("upgrade check --to 3.7.4")).run().expect(0);

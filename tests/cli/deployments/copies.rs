@@ -94,7 +94,7 @@ fn endpoint_without_a_status_is_named() {
         ["health --sample 0 --deep --fail-on critical", "endpoint hashkv --compare --cluster"]
     {
         let checked = run(&server, &format!("{line} {both}")).expect(0);
-        let warning = format!("warning: {closed} has not returned its status: ");
+        let warning = format!("warning: {closed} did not return its status: ");
         assert!(checked.stderr_text().contains(&warning), "{checked}");
     }
 }

@@ -174,7 +174,7 @@ impl Trial {
         let health = site.run("health --sample 0 -o json").expect(6);
         if layout != Layout::GrpcProxy {
             assert_eq!(health.json()["verdict"], "degraded", "{health}");
-            assert!(health.stdout_text().contains("m3 does not respond"), "{health}");
+            assert!(health.stdout_text().contains("m3 is not responding"), "{health}");
             assert_ne!(site.run("endpoint health --cluster").code, 0);
         }
         site.run("health --sample 0 --fail-on critical").expect(0);

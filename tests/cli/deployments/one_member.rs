@@ -67,7 +67,7 @@ fn top_names_the_leader_and_the_unchecked_members() {
     assert!(!shown.contains("down") && !shown.contains("may fail"), "{shown}");
 
     site.members.kill(2);
-    screen.wait_for("m3 does not respond");
+    screen.wait_for("m3 is not responding");
 }
 
 #[test]

@@ -22,13 +22,13 @@ fn directory_of_backups_is_matched_with_the_connected_cluster() {
     let single_file = format!("--from {file}");
     for source in sources.iter().chain([&single_file]) {
         for command in ["undelete db --dry-run", "kube restore ns/shop"] {
-            production.expect(&format!("{command} {source}"), 0, "the backups are of cluster");
+            production.expect(&format!("{command} {source}"), 0, "backups belong to cluster");
         }
         for (flags, code, message) in [
             ("--yes", 5, selected.as_str()),
-            ("--dry-run", 5, "the backups are of cluster"),
-            ("--dry-run --force", 0, "the backups are of cluster"),
-            (&format!("--dry-run {selected}"), 0, "the backups are of cluster"),
+            ("--dry-run", 5, "backups belong to cluster"),
+            ("--dry-run --force", 0, "backups belong to cluster"),
+            (&format!("--dry-run {selected}"), 0, "backups belong to cluster"),
         ] {
             production.expect(&format!("revert db {source} {flags}"), code, message);
         }

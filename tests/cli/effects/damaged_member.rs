@@ -11,7 +11,7 @@ use crate::support::{
     versions, wait_for, words,
 };
 
-const CAVEAT: &str = "the one that was the leader at that time";
+const CAVEAT: &str = "the one that was the leader at the time";
 const M1_DIFFERS: &str = "(m2, m3) has the same data, and the data of m1 differs";
 
 /// Three members with `balance=GOODVALUE`.
@@ -222,16 +222,16 @@ fn damaged_member_can_be_replaced_although_the_alarm_names_another() {
         assert_warns(incident.set_aside(1, "--force --quiet"), 0, risk);
         let healthy = incident
             .at(&[0], &format!("member set-aside {:x} --data-dir m2 --dry-run", incident.ids[1]));
-        assert!(!healthy.stderr_text().contains("the damage itself"), "{healthy}");
+        assert!(!healthy.stderr_text().contains("may itself be corrupt"), "{healthy}");
         assert_warns(replace(&incident, "m2", "--force --quiet"), 0, risk);
         assert_warns(incident.run("member replace m2 --dry-run --quiet"), 5, risk);
         assert_warns(incident.run("member remove m2 --dry-run --quiet"), 5, risk);
         incident.restart(1);
 
         incident.stop(0);
-        assert_warns(incident.set_aside(0, ""), 5, "writes that the others lack");
-        assert_warns(replace(&incident, "m1", ""), 5, "writes that the others lack");
-        assert_warns(incident.set_aside(0, ""), 5, "can be the damage itself");
+        assert_warns(incident.set_aside(0, ""), 5, "writes that the other members do not have");
+        assert_warns(replace(&incident, "m1", ""), 5, "writes that the other members do not have");
+        assert_warns(incident.set_aside(0, ""), 5, "may itself be corrupt");
         for forced in [incident.set_aside(0, "--force"), replace(&incident, "m1", "--force")] {
             let forced = forced.expect(0);
             assert!(!forced.stderr_text().contains("can spread damaged data"), "{forced}");

@@ -40,8 +40,8 @@ fn empty_source_and_empty_prefix_are_refused_or_named() {
     );
 
     for (line, code, message, left) in [
-        ("import old.db --prefix app/ --prune", 1, "no key to import", 1),
-        (&format!("{mirror} --prefix app/"), 5, "that --prefix is right", 1),
+        ("import old.db --prefix app/ --prune", 1, "no keys to import", 1),
+        (&format!("{mirror} --prefix app/"), 5, "source cluster and --prefix", 1),
         ("revert app/ --prefix --from old.db --dry-run", 5, "only deletes 1 key", 1),
         ("revert app/ --prefix --from old.db", 5, "only deletes 1 key", 1),
         ("revert app/ --prefix --from old.db --force", 0, "only deletes 1 key", 0),

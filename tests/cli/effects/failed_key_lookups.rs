@@ -82,7 +82,11 @@ fn preview_of_a_mirror_warns_of_the_checks_that_failed() {
     source.run(&mirror).expect(0);
 
     let preview = format!("{mirror} --dry-run");
-    source.expect_unchecked(&preview, "__etcdtool/", "a mirror runs in the opposite direction");
+    source.expect_unchecked(
+        &preview,
+        "__etcdtool/",
+        "a mirror is running in the opposite direction",
+    );
     let stderr = source.run_with_refusal(&preview, "Status", UNAVAILABLE);
     assert_warns(&stderr, "the source was restored from a snapshot");
 }

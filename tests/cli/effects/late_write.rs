@@ -8,7 +8,7 @@ use crate::support::{
     words,
 };
 
-const WARNING: &str = "its first copy can still arrive later";
+const WARNING: &str = "first attempt may still arrive later";
 
 /// What a late copy can do to the keys that a command writes.
 #[derive(Clone, Copy, PartialEq)]
@@ -193,7 +193,7 @@ fn mirror_warns_if_it_ends_before_its_checkpoint_key_fences_a_write() {
     let mut destination = Member::start(&newest(), &[]);
     let relay = Relay::new(&destination.url);
     let mut running = Running::start(source.program(&format!("mirror {}", relay.url())));
-    running.wait_for_stderr("are copied");
+    running.wait_for_stderr("copied all keys");
 
     relay.hold_silently("unanswered");
     put(&source.cluster, "key", "unanswered");
@@ -202,5 +202,5 @@ fn mirror_warns_if_it_ends_before_its_checkpoint_key_fences_a_write() {
     running.wait_for_stderr("still waiting");
 
     let (_, _, stderr) = running.signal(Signal::TERM);
-    assert!(stderr.contains("it can still arrive at the destination"), "{stderr}");
+    assert!(stderr.contains("may still arrive at the destination"), "{stderr}");
 }

@@ -9,7 +9,7 @@ fn own_root_role_is_never_lost_silently() {
     site.write("auth.yaml", "roles: {}\nusers:\n  ann:\n    roles: []\n");
     site.run("user add bob:secret --role root").expect(0);
 
-    let warning = "this command runs as that user";
+    let warning = "running as that user";
     for (line, code, message) in [
         ("auth apply auth.yaml --prune", 5, warning),
         ("user revoke-role ann root", 0, warning),

@@ -41,6 +41,6 @@ fn dead_endpoint_after_a_defragmentation_has_exit_code_6() {
     for line in ["defrag --keep-going", "check perf --duration 1s --auto-defrag"] {
         let failed = site.run(&format!("{line} --endpoints {live},{}", free_url())).expect(6);
         assert!(failed.stdout_text().contains(live), "{failed}");
-        assert!(failed.stderr_text().contains("defragmenting failed at"), "{failed}");
+        assert!(failed.stderr_text().contains("defragmenting failed on"), "{failed}");
     }
 }

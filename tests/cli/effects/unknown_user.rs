@@ -38,10 +38,10 @@ fn unknown_user_is_denied_before_any_change() {
 
         let assert_is_denied = |line: &str, preview_code| {
             let preview = as_node(&format!("{line} --dry-run"));
-            assert!(!preview.stderr_text().contains("has the permission for"), "{preview}");
+            assert!(!preview.stderr_text().contains("permission for all steps"), "{preview}");
             assert_ends(preview, preview_code, &["the command would fail"]);
             let denied = as_node(&format!("{line} --yes"));
-            assert_ends(denied, 7, &["the role root", "nothing was changed"])
+            assert_ends(denied, 7, &["the root role", "nothing was changed"])
         };
         // This preview also reads the keys, which is denied too.
         assert_ends(assert_is_denied("space reclaim", 7), 7, &["common name"]);

@@ -70,7 +70,7 @@ fn existing_objects_keep_what_the_cluster_has_assigned() {
     let other = json!({"spec": {"volumeName": "empty"}});
     kubernetes.store("persistentvolumeclaims/shop/files", "v1 PersistentVolumeClaim", other);
     let claim = kubernetes.kube("restore pvc/files -n shop --from monday.db").expect(0);
-    assert_says(&claim, &["exists with another spec.volumeName"]);
+    assert_says(&claim, &["a different spec.volumeName"]);
     assert!(!claim.stderr_text().contains("next:"), "{claim}");
 }
 
@@ -127,7 +127,7 @@ fn retain_precedes_the_wait_whichever_of_claim_and_volume_is_named() {
     }
     let check = kubernetes.kube("check").expect(6);
     assert_says(&check, &["mistake: etcdtool kube undelete"]);
-    let danger = "the reclaim policy of the volume data destroys its data";
+    let danger = "the reclaim policy of the volume data will destroy its data";
     assert_eq!(check.stdout_text().matches(danger).count(), 2, "{check}");
 
     for key in ["persistentvolumeclaims/shop", "persistentvolumes"] {
@@ -135,7 +135,7 @@ fn retain_precedes_the_wait_whichever_of_claim_and_volume_is_named() {
     }
     for objects in ["pvc/data", "pv/data", "pvc/data pv/data"] {
         let line = format!("restore {objects} -n shop --from monday.db");
-        assert_says(&kubernetes.kube(&line).expect(0), &["probably destroyed"]);
+        assert_says(&kubernetes.kube(&line).expect(0), &["probably been destroyed"]);
     }
 }
 
@@ -168,7 +168,7 @@ fn check_names_the_pod_of_a_stuck_namespace_and_an_unused_stored_version() {
     let key = "/registry/apiextensions.k8s.io/customresourcedefinitions/gadgets.a.io";
     put(&kubernetes.server, key, &definition.to_string());
     let check = kubernetes.kube("check").expect(6);
-    let cause = "it waits for the end of its pods, such as db";
+    let cause = "pods to terminate, such as db";
     assert!(check.stdout_text().contains(cause), "{check}");
     assert_says(&check, &[r#"{"status":{"storedVersions":["v2"]}}"#]);
 }

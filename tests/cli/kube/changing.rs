@@ -83,7 +83,7 @@ fn a_log_reads_backups_and_names_of_all_namespaces() {
         std::fs::write(&file, content).unwrap();
         let log = kubernetes.kube("log cm/colors -n shop --backups .").expect(0);
         assert!(log.stdout_text().ends_with("green -> white\n"), "{log}");
-        assert!(log.stderr_text().contains("leaving out ./sunday.db.age"), "{log}");
+        assert!(log.stderr_text().contains("skipping ./sunday.db.age"), "{log}");
         std::fs::remove_file(file).unwrap();
     }
 }

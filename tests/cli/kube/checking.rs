@@ -52,7 +52,7 @@ fn each_kind_of_problem_is_found() {
     assert_eq!(kinds, ["unreadable", "terminating", "no_definition"]);
     assert_eq!(document["warnings"][0]["problem"], "no_owner");
     let warning =
-        "its owner web no longer exists: it will be deleted, unless you keep it: kubectl patch";
+        "its owner web no longer exists: it will be deleted unless you keep it: kubectl patch";
     assert!(found.stderr_text().contains(warning), "{found}");
 }
 

@@ -46,7 +46,7 @@ fn a_log_names_fields_programs_and_times() {
     let restore = format!("undelete {KEY}");
     run(&kubernetes.server, &restore).expect(0);
     let restored = run(&kubernetes.server, line).expect(0);
-    assert!(restored.stdout_text().ends_with("created again\n"), "{restored}");
+    assert!(restored.stdout_text().ends_with("recreated\n"), "{restored}");
     run(&kubernetes.server, &format!("del {KEY}")).expect(0);
     run(&kubernetes.server, "compaction --latest --physical").expect(0);
     run(&kubernetes.server, "put other x").expect(0);
@@ -88,10 +88,10 @@ fn a_log_of_several_objects_has_the_recent_changes() {
     assert!(deleted.stdout_text().ends_with("  deleted\n"), "{deleted}");
     let other = log("deploy -n default --since 1d").expect(0);
     assert_eq!(other.stdout_text(), "");
-    assert!(other.stderr_text().contains("no such objects; -n"), "{other}");
+    assert!(other.stderr_text().contains("no matching objects; use -n"), "{other}");
     for kind in ["cm -A", "ns"] {
         let none = run(&kubernetes.server, &format!("kube get {kind} -l no=such")).expect(0);
-        assert_eq!(none.stderr_text(), "no such objects\n");
+        assert_eq!(none.stderr_text(), "no matching objects\n");
     }
     let older = log("cm -n shop").expect(0);
     let first = format!("2020-01-01T00:00:00Z  kubectl-create  {object}  set data.wall\n");
@@ -146,9 +146,9 @@ fn encrypted_objects_are_counted_by_key() {
     widgets.demo.example.com: 1 object not encrypted
     widgets.demo.example.com: 1 object with the aescbc key key1
     widgets.demo.example.com: 1 object with the aesgcm key key2
-    check with --encryption-config that identity is not the first provider, or the next command decrypts the objects
+    use --encryption-config to check that identity is not the first provider; if it is, the next command will decrypt the objects
     to encrypt all of them with the current key: kubectl get secret,widgets.demo.example.com -A -o json | kubectl patch --type merge -p '{}' -f -
-    earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key
+    earlier values, unencrypted or with old keys, remain in backups and in each member's write-ahead log: change any secrets that were stored unencrypted or with a leaked key
     `etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values from the database, but not from backups or write-ahead logs
     ");
     let file = offline([line, "--from", &kubernetes.backup()].into_iter().flat_map(words)).run();

@@ -62,17 +62,17 @@ fn objects_that_were_deleted_before_their_namespace_are_named() {
             &restored,
             &[
                 &format!(
-                    "configmap/settings -n app is missing: it was deleted before the others; --rev {complete} has it"
+                    "configmap/settings -n app is missing: it was deleted before the others; --rev {complete} includes it"
                 ),
                 "deployment.apps/db -n app is missing",
-                "deployment.apps/db -n app is not restored, and is needed to make 2 objects again",
-                "pod/db -n app: it comes back only with deployment.apps/db",
+                "deployment.apps/db -n app is not being restored, but is needed to recreate 2 objects",
+                "pod/db -n app: it is recreated only if deployment.apps/db",
             ],
         );
         assert_eq!(restored.stderr_text().matches("is missing").count(), 2, "{restored}");
     }
     let all = kubernetes.kube(&format!("restore ns/app --rev {complete}")).expect(0);
-    assert_says(&all, &["4 objects, 2 left out", "ReplicaSet db makes it"]);
+    assert_says(&all, &["4 objects, 2 left out", "created by ReplicaSet db"]);
     assert_lacks(&all, "warning");
 }
 
@@ -80,7 +80,7 @@ fn objects_that_were_deleted_before_their_namespace_are_named() {
 fn a_controller_counts_only_if_the_manifest_or_the_cluster_has_it() {
     let kubernetes = Kubernetes::start();
     let restore = |kinds| kubernetes.kube(&format!("restore {kinds} -n shop --from monday.db"));
-    let warning = "deployment.apps/web -n shop is not restored";
+    let warning = "deployment.apps/web -n shop is not being restored";
     assert_lacks(&restore("pods,cm").expect(0), warning);
     kubernetes.delete("deployments/shop/web");
     assert_says(&restore("pods,cm").expect(0), &[warning]);
@@ -131,13 +131,13 @@ fn a_custom_resource_follows_the_definition_of_the_cluster_or_the_backup() {
     let converted = restore();
     assert_says(
         &converted,
-        &["the manifest has example.com/v2", "dropped: thing.example.com/a -n shop: status\n"],
+        &["the manifest uses example.com/v2", "dropped: thing.example.com/a -n shop: status\n"],
     );
     assert!(converted.stdout_text().starts_with("apiVersion: example.com/v2\n"), "{converted}");
     assert_lacks(&converted, "share");
 
     kubernetes.define_things(json!({"versions": versions, "conversion": {"strategy": "Webhook"}}));
-    assert_says(&restore(), &["example.com/v1, which is not served: kubectl fails"]);
+    assert_says(&restore(), &["example.com/v1, which is not served: kubectl will fail"]);
 
     kubernetes.delete(DEFINITION);
     let unchanged = restore();
@@ -162,7 +162,7 @@ fn fields_that_the_cluster_would_refuse_are_named() {
         &created,
         &[
             "dropped: pod/pinned -n shop: spec.ephemeralContainers\n",
-            "node n1, which the cluster lacks",
+            "node n1, which is not in the cluster",
         ],
     );
     assert!(created.stdout_text().contains("nodeName: n1"), "{created}");
@@ -174,7 +174,7 @@ fn fields_that_the_cluster_would_refuse_are_named() {
         &applied,
         &["has spec.containers.env[MODE] twice", "next: kubectl apply", "then: kubectl create"],
     );
-    assert_lacks(&applied, "the cluster lacks");
+    assert_lacks(&applied, "not in the cluster");
 }
 
 #[test]
@@ -257,7 +257,7 @@ fn fields_that_the_definition_has_dropped_are_named_and_left_out() {
     }}));
 
     let restored = kubernetes.kube("restore thing/a -n shop --from monday.db").expect(0);
-    assert_says(&restored, &["leaves out map.a[0].old, old, which"]);
+    assert_says(&restored, &["omits map.a[0].old, old, which"]);
     assert_eq!(restored.stdout_text().matches("kept").count(), 4, "{restored}");
     assert_lacks(&restored, "lost");
 
@@ -298,7 +298,10 @@ fn advised_revision_names_the_changes_that_it_lacks() {
     let last = store("configmaps/default/wanted", "new");
 
     let restored = kubernetes.kube(&format!("restore cm --rev {last}")).expect(0);
-    assert_says(&restored, &[&format!("--rev {earlier} lacks later changes to configmap/wanted")]);
+    assert_says(
+        &restored,
+        &[&format!("--rev {earlier} does not include later changes to configmap/wanted")],
+    );
 }
 
 #[test]
@@ -346,5 +349,5 @@ fn object_of_a_helm_release_names_what_its_selection_can_lack() {
     assert_lacks(&namespace, record);
     assert_says(&restore("cm -n chart").expect(0), &[record]);
     assert!(restore(record).expect(0).stdout_text().contains("name: record"));
-    assert_says(&restore("all -n chart").expect(4), &["name the kinds"]);
+    assert_says(&restore("all -n chart").expect(4), &["list the kinds"]);
 }

@@ -57,7 +57,7 @@ fn claim_that_a_scale_down_has_not_reached_yet_is_in_danger() {
         );
         let done = kubernetes.undelete("sts/db").expect(code);
         assert_eq!(kubernetes.policy(), result, "{done}");
-        assert_eq!(done.stdout_text().contains("scale-down"), code == 5, "{done}");
+        assert_eq!(done.stdout_text().contains("scaling down"), code == 5, "{done}");
     }
 }
 
@@ -88,7 +88,7 @@ fn each_run_names_the_losses_of_a_namespace_and_repairs_its_finalizer() {
     let workload = json!({"metadata": {"uid": "api"}, "spec": {"replicas": 2}});
     kubernetes.store("deployments/shop/api", "apps/v1 Deployment", workload);
     kubernetes.store(NAMESPACE, "v1 Namespace", held("shop", true));
-    let restart = "has 0 of 2 pods, and may not replace the lost ones; to bring them back: kubectl rollout restart deployment.apps/api -n shop";
+    let restart = "has 0 of 2 pods and might not replace the lost ones; to bring them back: kubectl rollout restart deployment.apps/api -n shop";
     assert_says(&kubernetes.undelete("ns/shop").expect(0), &[restart]);
 
     // The pass of the controller goes on after the write.
@@ -99,8 +99,8 @@ fn each_run_names_the_losses_of_a_namespace_and_repairs_its_finalizer() {
     namespace["spec"] = json!({});
     kubernetes.store(NAMESPACE, "v1 Namespace", namespace);
     let second = kubernetes.undelete("ns/shop").expect(5);
-    assert_prints(&second, &["configmap/settings -n shop: it is gone", "probably destroyed"]);
-    assert_says(&second, &[restart, "has the finalizer kubernetes again"]);
+    assert_prints(&second, &["configmap/settings -n shop: it is gone", "probably been destroyed"]);
+    assert_says(&second, &[restart, "has the kubernetes finalizer again"]);
     assert_eq!(kubernetes.object(NAMESPACE)["spec"]["finalizers"], json!(["kubernetes"]));
 }
 
@@ -125,7 +125,7 @@ fn prefix_without_a_cluster_is_named() {
     let kubernetes = Kubernetes::start();
     for line in ["pvc/data", "pvc"] {
         let refused = kubernetes.undelete(&format!("{line} --etcd-prefix /other"));
-        assert_says(&refused.expect(4), &["no Kubernetes objects below /other"]);
+        assert_says(&refused.expect(4), &["no Kubernetes objects under /other"]);
     }
 }
 
@@ -146,7 +146,7 @@ fn disk_that_a_stateful_set_has_lost_fails_the_command() {
         let done = kubernetes.undelete("sts/db").expect(5);
         assert_prints(
             &done,
-            &["data -n shop: it is gone", "probably destroyed", &format!("--rev {last}")],
+            &["data -n shop: it is gone", "probably been destroyed", &format!("--rev {last}")],
         );
     }
 }
@@ -157,9 +157,9 @@ fn run_after_a_compaction_names_what_it_cannot_know_and_the_missing_pods() {
     let daemons = json!({"status": {"desiredNumberScheduled": 1}});
     kubernetes.store("daemonsets/shop/logs", "apps/v1 DaemonSet", daemons);
     run(&kubernetes.server, "compact --latest").expect(0);
-    let pods = "logs -n shop has 0 of 1 pods, and may not replace the lost ones; a restart of kube-controller-manager";
+    let pods = "logs -n shop has 0 of 1 pods and might not replace the lost ones; restart kube-controller-manager";
     assert_says(
         &kubernetes.undelete("ns/shop").expect(0),
-        &["of an earlier one are unknown", pods],
+        &["earlier deletion cannot be listed", pods],
     );
 }

@@ -65,7 +65,7 @@ fn restore_that_scales_down_sets_retain_first() {
     assert_says(
         &grown,
         &[
-            "the disk of the PV one is in danger",
+            "the disk of the PV one will be in danger",
             "whenScaled: Delete",
             "first: kubectl patch pv one",
         ],
@@ -83,12 +83,12 @@ fn both_commands_name_the_old_volume_of_a_recreated_claim() {
     let old = "the old data is on persistentvolume/old";
     run(&kubernetes.server, "del /registry/persistentvolumeclaims/shop/data-db-0").expect(0);
     for finished in [restore(), kubernetes.undelete("sts/db --dry-run")] {
-        assert_says(&finished, &["will start on a new and empty disk", old]);
+        assert_says(&finished, &["will start on a new, empty disk", old]);
     }
-    assert_says(&restore(), &["restore persistentvolumeclaim/data-db-0, too"]);
+    assert_says(&restore(), &["restore persistentvolumeclaim/data-db-0 as well"]);
     kubernetes.store_replica(0, "new");
     for finished in [restore(), kubernetes.undelete("pvc/data-db-0")] {
-        assert_says(&finished, &["run on a new and probably empty disk", old]);
+        assert_says(&finished, &["running on a new and probably empty disk", old]);
     }
     // The steps must keep the StatefulSet from recreating the claim, and from deleting others.
     let claim = kubernetes.kube("restore pvc/data-db-0 -n shop --from monday.db");
@@ -131,7 +131,7 @@ fn interrupted_steps_to_the_old_disk_do_not_lead_to_the_empty_one() {
     let before = revision(&kubernetes.server, "/registry/persistentvolumes/new");
     run(&kubernetes.server, &format!("del {claim}")).expect(0);
     let empty = kubernetes.kube(&format!("restore pvc/data-db-0 -n shop --rev {before}"));
-    assert_says(&empty, &["the older persistentvolume/old has had this PVC"]);
+    assert_says(&empty, &["the older persistentvolume/old also belonged to this PVC"]);
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn restore_warns_of_a_claim_that_ends_with_its_stopping_pod() {
     kubernetes.store(key, PVC, claim);
     let restore = kubernetes.kube("restore sts/db -n shop --from monday.db");
     let warnings = [
-        "may start on a new and empty disk",
+        "may start on a new, empty disk",
         "persistentvolumeclaim/data-db-0 -n shop` cancels its deletion",
     ];
     assert_says(&restore, &warnings);
@@ -223,7 +223,7 @@ fn namespace_names_the_pods_that_nothing_recreates() {
         &done,
         &[
             "job.batch/once -n shop has no retries left",
-            "pod/single -n shop is stopping, and has no owner",
+            "pod/single -n shop is stopping and has no owner",
         ],
     );
     assert!(!done.stderr_text().contains("often -n shop has no retries"), "{done}");

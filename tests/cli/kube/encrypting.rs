@@ -51,7 +51,7 @@ fn values_that_the_configuration_refuses_are_named_and_never_removed() {
     for (config, expected) in [
         (
             CONFIG.replace("key1", "key0"),
-            "secrets: 1 object with the aescbc key key1, which the configuration lacks for this resource: shop/old-key-1",
+            "secrets: 1 object encrypted with the aescbc key key1, which is not configured for this resource: shop/old-key-1",
         ),
         (
             CONFIG.replace("  - identity: {}\n", other_entry),
@@ -59,11 +59,11 @@ fn values_that_the_configuration_refuses_are_named_and_never_removed() {
         ),
         (
             CONFIG.replace("secrets, ", ""),
-            "secrets: 2 objects with the secretbox key key3, but the configuration does not list the resource: shop/boxed, shop/web-token",
+            "secrets: 2 objects encrypted with the secretbox key key3, but the configuration does not list the resource: shop/boxed, shop/web-token",
         ),
         (
             CONFIG.replace(KEY1, KEY2),
-            "secrets: 1 object with the aescbc key key1, whose secret in the configuration decrypts no object: shop/old-key-1",
+            "secrets: 1 object encrypted with the aescbc key key1, whose secret in the configuration does not decrypt any object: shop/old-key-1",
         ),
     ] {
         let found = kubernetes.with_config("kube check", &config).expect(6);
@@ -84,7 +84,7 @@ fn values_that_the_configuration_refuses_are_named_and_never_removed() {
     let boxed = kubernetes.secret("boxed");
     kubernetes.put_secret("boxed", &boxed[..boxed.len() - 1]);
     let found = kubernetes.with_config("kube check", CONFIG).expect(6);
-    assert_has(&found, "decrypts only other objects");
+    assert_has(&found, "only decrypts other objects");
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn a_rotation_is_complete_once_all_objects_have_the_current_key() {
         run(server, &format!("del /registry/secrets/shop/{name}")).expect(0);
     }
     let found = kubernetes.with_config(line, CONFIG).expect(0);
-    assert_has(&found, "stay in backups and in each member's write-ahead log");
+    assert_has(&found, "remain in backups and in each member's write-ahead log");
     assert_has(&run(server, line).expect(1), "the current key is unknown");
     let same_name = CONFIG.replace("dGhpcmQta2V5", "dGhpcmQta2V6");
     kubernetes.with_config(line, &same_name).expect(6);
@@ -198,13 +198,13 @@ resources: [{resources: [secrets], providers: [kms: {apiVersion: v2, name: vault
     assert_has(&run("kube check", 0), "not checked, because their key is unknown: 2");
     let removed = config.replace("vault", "other");
     let found = kubernetes.with_config("kube check --allow-unchecked", &removed);
-    assert_has(&found.expect(6), "which the configuration lacks");
+    assert_has(&found.expect(6), "not configured for this resource");
 
     kubernetes.put_secret("a", b"k8s:enc:kms:v1:vault:data");
     assert!(!run(line, 6).stderr_text().contains("KMS v1"));
     kubernetes.put_secret("b", b"k8s:enc:kms:v1:vault:data");
     let v1 = |line| kubernetes.with_config(line, &config.replace("v2", "v1"));
-    assert_has(&v1("kube encryption --check").expect(1), "KMS v1 do not name their key");
+    assert_has(&v1("kube encryption --check").expect(1), "KMS v1 values do not record their key");
     v1("kube encryption --check --current-key other").expect(6);
     let named = v1("kube encryption --check --current-key vault --quiet").expect(0);
     assert_has(&named, "cannot detect a rotation inside");

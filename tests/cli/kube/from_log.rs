@@ -109,9 +109,9 @@ fn objects_that_are_older_than_the_log_are_named() {
 
     let texts = [
         "secret/old -n shop is left out",
-        "namespace/shop has the later version",
-        "leaving out 1 object without a value",
-        "lacks 1 object",
+        "namespace/shop uses the later version",
+        "skipping 1 object with no value",
+        "is missing 1 object",
     ];
     let restored = assert_ends(restore("ns/shop"), 1, &texts);
     let manifest = restored.stdout_text();
@@ -119,10 +119,10 @@ fn objects_that_are_older_than_the_log_are_named() {
         manifest.contains("uid: stored") && !manifest.contains("deletionTimestamp"),
         "{restored}"
     );
-    for text in ["already being deleted", "where the write-ahead log ends"] {
+    for text in ["already being deleted", "the cluster has later entries"] {
         assert!(!restored.stderr_text().contains(text), "{restored}");
     }
-    let texts = ["namespace/shop is left out", "hint: without --certain"];
+    let texts = ["namespace/shop is left out", "hint: omit --certain"];
     let restored = assert_ends(restore("ns/shop --certain --base gap.db"), 1, &texts);
     assert!(restored.stdout_text().contains("certain"), "{restored}");
 
@@ -137,7 +137,7 @@ fn objects_that_are_older_than_the_log_are_named() {
     assert!(log.stdout_text().contains("(undecided) written"), "{log}");
 
     logged.mark();
-    let texts = ["where the write-ahead log ends", "secret/old -n shop may be outdated"];
+    let texts = ["the cluster has later entries", "secret/old -n shop may be outdated"];
     let restored = assert_ends(restore("ns/shop --base gap.db"), 0, &texts);
     assert!(restored.stdout_text().contains("b2xk"), "{restored}");
 

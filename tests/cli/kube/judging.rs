@@ -58,7 +58,7 @@ fn a_wrong_prefix_is_an_error() {
     for command in ["check", "encryption"] {
         let line = ["kube", command, "--etcd-prefix", "/other"];
         let error = stderr_of(tool(&kubernetes.server, line), 4);
-        assert!(error.contains("no Kubernetes objects below /other"));
+        assert!(error.contains("no Kubernetes objects under /other"));
     }
 }
 
@@ -68,7 +68,7 @@ fn every_command_points_to_another_prefix() {
     run(&kubernetes.server, "rename /registry/ /tenant/ --prefix --yes").expect(0);
     let assert_points = |line, code| {
         let finished = kubernetes.kube(line).expect(code);
-        super::assert_says(&finished, &["no Kubernetes objects below /registry", "--etcd-prefix"]);
+        super::assert_says(&finished, &["no Kubernetes objects under /registry", "--etcd-prefix"]);
     };
     assert_points("diff monday.db", 5);
     assert_points("restore cm/settings -n shop --from monday.db", 0);
@@ -100,7 +100,7 @@ fn remedies_for_damaged_values_keep_everything_else() {
     kubernetes.put_value("persistentvolumeclaims/shop/files", b"garbage");
     let garbage = "the value is not a Kubernetes object";
     kubernetes.assert_findings(&[
-        ("an object of another kind", "etcdtool rename --exact /registry/configmaps/shop/settings /damaged/"),
+        ("an object of the wrong kind", "etcdtool rename --exact /registry/configmaps/shop/settings /damaged/"),
         (garbage, "etcdtool get /registry/configmaps/shop/owner --from BACKUP --keys-only --exit-code && etcdtool revert /registry/configmaps/shop/owner --from BACKUP --undo damaged_configmaps_shop_owner.jsonl"),
         (garbage, "etcdtool get /registry/persistentvolumeclaims/shop/files --from BACKUP"),
     ]);
@@ -149,7 +149,7 @@ fn objects_that_do_not_belong_at_their_key_are_damaged() {
         ("differs from its key", "etcdtool rename --exact /registry/configmaps/shop/b"),
         ("its kind or version is invalid", "etcdtool rename --exact /registry/configmaps/shop/c"),
         ("its kind or version is invalid", "etcdtool rename --exact /registry/configmaps/shop/d"),
-        ("an object of another kind", "etcdtool get /registry/demo.example.com/widgets/shop/e"),
+        ("an object of the wrong kind", "etcdtool get /registry/demo.example.com/widgets/shop/e"),
     ]);
 }
 
@@ -196,7 +196,7 @@ fn an_object_with_a_finalizer_needs_room_for_its_deletion() {
     put("large", &["example.com/cleanup"], 145);
     put("immediate", &[], 105);
     kubernetes.assert_findings(&[(
-        "in a request to etcd",
+        "in an etcd request",
         "# make it smaller: kubectl edit configmap/full",
     )]);
 }
@@ -212,7 +212,8 @@ fn objects_of_removed_resources_are_ignored_unless_they_are_served() {
         API_SERVICE,
         json!({}),
     );
-    kubernetes.assert_findings(&[("is unknown: a", "# etcdtool has the types of Kubernetes 1.30")]);
+    kubernetes
+        .assert_findings(&[("is unknown: a", "# etcdtool supports the types of Kubernetes 1.30")]);
 }
 
 #[test]
@@ -226,9 +227,9 @@ fn json_that_the_api_server_cannot_decode_is_damaged() {
     let gadget = json!({"apiVersion": "demo.example.com/v1", "kind": "Gadget", "metadata": 7});
     kubernetes.put_value("demo.example.com/gadgets/b", gadget.to_string().as_bytes());
     kubernetes.assert_findings(&[
-        ("a field has another type", "etcdtool rename"),
-        ("a field has another type", "etcdtool get"),
-        ("an object of another kind", "etcdtool get"),
+        ("a field has the wrong type", "etcdtool rename"),
+        ("a field has the wrong type", "etcdtool get"),
+        ("an object of the wrong kind", "etcdtool get"),
         ("its metadata is invalid", "etcdtool get"),
     ]);
 }
@@ -293,10 +294,10 @@ fn stuck_deletions_have_their_cause() {
             "the finalizer example.com/tenant: is its controller running?",
             "# if the controller is gone for good: kubectl patch namespace/tenant",
         ),
-        ("the node up has not stopped it", "kubectl describe pod/a"),
-        ("its node down is not ready", "# once the machine is"),
-        ("its node gone no longer exists", "# once the machine is"),
-        ("the pod user still uses it", "kubectl describe pod/user"),
+        ("node up has not stopped it", "kubectl describe pod/a"),
+        ("its node down is not ready", "# once you are sure that the machine is"),
+        ("its node gone no longer exists", "# once you are sure that the machine is"),
+        ("the pod user is still using it", "kubectl describe pod/user"),
         ("bound to the claim shop/used", "kubectl describe pvc/used"),
         ("the release of the objects it owns", "kubectl describe"),
     ]);
@@ -372,12 +373,12 @@ fn custom_resources_in_other_versions_are_named() {
     let names = "shop/left, shop/new-key-1, shop/old-key-1";
     define(json!([{"name": "v1"}, {"name": "v2", "storage": true}]));
     kubernetes.assert_findings(&[(
-        &format!("3 objects stored as v1, while the storage version is v2: {names}"),
+        &format!("3 objects stored as v1, but the storage version is v2: {names}"),
         "kubectl get widgets.demo.example.com -A -o json | kubectl patch --type merge -p '{}' -f -",
     )]);
     define(json!([{"name": "v2", "storage": true}]));
     kubernetes.assert_findings(&[(
-        &format!("3 objects stored as v1, which the definition lacks: {names}"),
+        &format!("3 objects stored as v1, which is missing from the definition: {names}"),
         "kubectl patch crd/widgets.demo.example.com --type json",
     )]);
 }

@@ -202,9 +202,9 @@ fn mistakes_are_refused_with_a_hint() {
         ("kube get gizmo", 4, "there is no kind 'gizmo'"),
         ("kube get cm/a b", 2, "KIND/NAME cannot be mixed"),
         ("kube get cm/", 2, "a kind or a name is missing"),
-        ("kube get cm -l a,,b", 2, "is none of LABEL=VALUE"),
+        ("kube get cm -l a,,b", 2, "the form LABEL=VALUE"),
         ("kube get cm -A --encryption-config /dev/null", 2, "is not an EncryptionConfiguration"),
-        ("kube get ns/shop --etcd-prefix other", 4, "no Kubernetes objects below /other"),
+        ("kube get ns/shop --etcd-prefix other", 4, "no Kubernetes objects under /other"),
     ] {
         let error = stderr_of(tool(&kubernetes.server, words(line)), code);
         assert!(error.contains(message), "{line}: {error}");

@@ -46,7 +46,7 @@ fn the_next_command_depends_on_the_cluster() {
     assert_says(&restore(), &["etcdtool-5f3a9c1e --force-conflicts -f -"]);
     run(&kubernetes.server, "del /registry/configmaps/shop/settings").expect(0);
     let one = restore();
-    assert!(one.stderr_text().contains("1 of them exist"), "{one}");
+    assert!(one.stderr_text().contains("1 object already exists"), "{one}");
     assert_says(&one, &["--field-manager etcdtool-5f3a9c1e -f -"]);
     // The manager of an earlier restore would overwrite its fields.
     let again = restore();
@@ -57,10 +57,7 @@ fn the_next_command_depends_on_the_cluster() {
         offline(words(line).chain([&*backup, "--endpoints", "127.0.0.1:1"])).run().expect(0);
     assert_eq!(alone.stdout, one.stdout);
     assert_says(&alone, &["could not check for existing objects"]);
-    assert!(
-        alone.stderr_text().contains("conflicts with the current cluster are unknown"),
-        "{alone}"
-    );
+    assert!(alone.stderr_text().contains("could not check for conflicts"), "{alone}");
 }
 
 #[test]
@@ -95,7 +92,7 @@ fn what_cannot_come_back_is_an_error() {
             4,
             "the snapshot has no configmap nothing in the namespace shop",
         ),
-        ("kube restore rs -n shop", 5, "Deployment web makes it"),
+        ("kube restore rs -n shop", 5, "created by Deployment web"),
     ] {
         let error =
             tool(&kubernetes.server, words(line).chain(["--from", &*backup])).run().expect(code);
@@ -187,7 +184,7 @@ fn objects_that_the_manifest_lacks_are_named() {
     put(server, "/openshift.io/routes/shop/web", route);
     put(server, "/zone/routes/shop/web", route);
     let restored = restore().expect(1);
-    assert_says(&restored, &["/openshift.io/routes/shop/web is left out", "lacks 2 objects"]);
+    assert_says(&restored, &["/openshift.io/routes/shop/web is left out", "is missing 2 objects"]);
     assert_eq!(restored.stdout, complete.stdout);
     for number in 10..22 {
         put(server, &format!("/registry/novelties/shop/n{number}"), "unknown");

@@ -112,7 +112,7 @@ fn old_values_are_saved_first_in_a_private_file() {
     let file = kubernetes.path(done["saved_to"].as_str().unwrap());
     assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o77, 0);
     let import = |flags: &str| run(&kubernetes.server, &format!("import {file}{flags}"));
-    assert_says(&import("").expect(1), &["can destroy disks"]);
+    assert_says(&import("").expect(1), &["could destroy disks"]);
     assert_ne!(import(" --format jsonl").code, 0);
     assert!(!kubernetes.is_deleted(CLAIM) && kubernetes.policy() == "Retain");
     let saved = fs::read_to_string(&file).unwrap();
@@ -190,21 +190,21 @@ fn pods_and_objects_that_would_be_deleted_again_are_refused() {
     kubernetes.store("pods/shop/db", "v1 Pod", held("pod", true));
     assert_prints(&kubernetes.undelete("pod/db").expect(5), &["cannot be cancelled"]);
     let unknown = kubernetes.undelete("cm/nothing").expect(4);
-    assert_says(&unknown, &["the namespace of -n"]);
+    assert_says(&unknown, &["the namespace (-n)"]);
     kubernetes.undelete("secrets").expect(4);
 
     kubernetes.store_disk(true, false);
     kubernetes.store("namespaces/shop", "v1 Namespace", held("shop", true));
     run(&kubernetes.server, "del /registry/configmaps/shop/settings").expect(0);
     let alone = kubernetes.undelete("pvc/data").expect(5);
-    assert_prints(&alone, &["it is deleted with namespace/shop"]);
+    assert_prints(&alone, &["will be deleted with namespace/shop"]);
     assert_says(&alone, &["do not set Delete again"]);
     assert!(!alone.stderr_text().contains("kubectl patch"), "{alone}");
     assert!(kubernetes.is_deleted(CLAIM) && kubernetes.policy() == "Retain");
 
     let all = kubernetes.undelete("ns/shop").expect(0);
     let gone = "configmap/settings -n shop: it is gone";
-    assert_prints(&all, &[gone, "pod/db -n shop: the deletion continues"]);
+    assert_prints(&all, &[gone, "pod/db -n shop: it is still being deleted"]);
     assert!(!kubernetes.is_deleted(CLAIM) && kubernetes.is_deleted("pods/shop/db"));
     let namespace = kubernetes.object("namespaces/shop");
     assert_eq!(namespace["status"]["phase"], "Active");
@@ -247,7 +247,7 @@ fn claim_is_kept_with_its_owner() {
     kubernetes.store("statefulsets/shop/db", SET, held("db", true));
     kubernetes.store_owned_disk(SET, true);
     let done = kubernetes.undelete("sts/db").expect(0);
-    assert_says(&done, &["the garbage collector ignores it"]);
+    assert_says(&done, &["the garbage collector will ignore it"]);
     assert!(!kubernetes.is_deleted(CLAIM) && kubernetes.policy() == "Retain");
 
     run(&kubernetes.server, "del /registry/statefulsets/shop/db").expect(0);
@@ -269,7 +269,7 @@ fn claim_behind_a_gone_owner_or_an_owned_namespace_only_gets_retain() {
     let kubernetes = Kubernetes::start();
     kubernetes.store_owned_disk(SET, true);
     let done = kubernetes.undelete("crd/widgets.demo.example.com").expect(5);
-    assert_prints(&done, &["name the claim to keep it"]);
+    assert_prints(&done, &["to keep the claim"]);
     assert!(kubernetes.is_deleted(CLAIM) && kubernetes.policy() == "Retain");
 
     kubernetes.store_disk(false, false);
@@ -279,7 +279,7 @@ fn claim_behind_a_gone_owner_or_an_owned_namespace_only_gets_retain() {
     namespace["metadata"]["ownerReferences"] = owned_by(role)["metadata"]["ownerReferences"].take();
     kubernetes.store("namespaces/shop", "v1 Namespace", namespace);
     let done = kubernetes.undelete("clusterrole/db").expect(5);
-    assert_prints(&done, &["it is deleted with namespace/shop"]);
+    assert_prints(&done, &["will be deleted with namespace/shop"]);
     assert_eq!(kubernetes.policy(), "Retain");
 }
 
@@ -293,7 +293,7 @@ fn restore_of_an_owner_begins_with_retain() {
         let restored = kubernetes.kube("restore sts/db -n shop --from monday.db").expect(0);
         let (_, first) = restored.stderr_text().split_once("first: ").unwrap();
         assert!(first.starts_with(RETAIN), "{restored}");
-        assert_says(&restored, &["data -n shop ends with its owner"]);
+        assert_says(&restored, &["data -n shop will be deleted with its owner"]);
     };
     kubernetes.store("statefulsets/shop/db", SET, held("db", true));
     assert_retains(false);
@@ -333,7 +333,7 @@ fn owner_that_cannot_be_read_fails_the_command() {
         &service.to_string(),
     );
     for (kind, reason) in
-        [(SET, "pass --encryption-config"), ("remote.io/v1 Store", "where its kind is stored")]
+        [(SET, "pass --encryption-config"), ("remote.io/v1 Store", "storage location of its kind")]
     {
         kubernetes.store_owned_disk(kind, true);
         let done = kubernetes.undelete("pvc/data").expect(5);
@@ -352,5 +352,5 @@ fn destroyed_disk_of_a_namespace_fails_the_command() {
         run(&kubernetes.server, &format!("del /registry/{key}")).expect(0);
     }
     let late = kubernetes.undelete("ns/shop").expect(5);
-    assert_prints(&late, &["the volume data is gone", "probably destroyed"]);
+    assert_prints(&late, &["the volume data is gone", "probably been destroyed"]);
 }

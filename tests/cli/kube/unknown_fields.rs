@@ -63,7 +63,7 @@ fn restore_fails_after_printing_a_manifest_without_an_unknown_field() {
         let restored = kubernetes.kube("restore ns/new --from monday.db").expect(code);
         assert_eq!(restored.stdout_text().contains("name: web"), owner.is_empty(), "{restored}");
         if code == 1 {
-            assert_says(&restored, &["pod/web in new: 1 field is missing", "lacks fields of 1"]);
+            assert_says(&restored, &["pod/web in new: 1 field is missing", "missing fields of 1"]);
         }
     }
 }

@@ -35,7 +35,7 @@ fn password_that_etcd_would_ignore_is_refused() {
     }
     assert!(!setup.can_log_in("node", ""));
     let ignored = apply("users: {node: {password_env: PASSWORD}}");
-    assert_error(ignored, 5, "user node: etcd ignores a password");
+    assert_error(ignored, 5, "user node: etcd ignores the password");
     let kept = apply("users: {root: {roles: [root], no_password: true}}");
     assert_error(kept, 5, "etcd cannot remove a password");
 }
@@ -58,11 +58,11 @@ fn passwords_move_through_a_private_file_and_the_empty_one_never_works() {
     };
     for file in ["", "-", "/dev/stdout", "/dev/stderr"] {
         let refused = export(&format!("--with-passwords {file}"));
-        has_no_hash(assert_error(refused, 2, "needs the name of a regular file"));
+        has_no_hash(assert_error(refused, 2, "needs a regular file"));
     }
     let live = old.run("auth export --with-passwords auth.yaml");
     assert_error(live, 2, "needs --from");
-    assert_error(export("backup.db"), 2, "the command reads it");
+    assert_error(export("backup.db"), 2, "command reads from it");
     has_no_hash(export("").expect(0));
     has_no_hash(export("--with-passwords auth.yaml -o json -vv").expect(0));
     let mode = old.folder.path().join("auth.yaml").metadata().unwrap();

@@ -105,7 +105,7 @@ fn new_password_is_typed_twice() {
     terminal.type_line("two");
     let (rest, code) = terminal.end();
     assert_eq!(code, 2, "{rest}");
-    assert!(rest.contains("the two passwords differ"), "{rest}");
+    assert!(rest.contains("passwords do not match"), "{rest}");
 }
 
 /// The shell that started the program uses the same terminal.

@@ -76,7 +76,7 @@ fn running_member_is_found_at_its_peer_url() {
         let line = format!("member recover m1 --command-timeout 1s {flags}");
         offline(words(&line)).in_folder(members.folder()).run()
     };
-    assert_ends(recover("--in-place"), 5, &["its peer port responds"]);
+    assert_ends(recover("--in-place"), 5, &["peer port is responding"]);
     (1..3).for_each(|place| signal(members.pid(place), Signal::STOP));
     assert_ends(recover("--dry-run"), 0, &["m2 may be running", "m3 may be running"]);
 }
@@ -98,7 +98,7 @@ fn member_with_the_alarm_corrupt_comes_last() {
         ("2".into(), "m2".into(), serde_json::json!([]));
     fs::write(site.members.folder().join("m2.json"), report.to_string()).unwrap();
     let compared = site.sh("etcdtool member recover m1 m2.json --dry-run").expect(0);
-    let texts = ["the alarm CORRUPT", "the best survivor is m2"];
+    let texts = ["the CORRUPT alarm", "the best survivor is m2"];
     assert!(texts.iter().all(|it| compared.stdout_text().contains(it)), "{compared}");
 }
 

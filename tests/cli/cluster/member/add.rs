@@ -41,10 +41,9 @@ fn name_or_client_url_of_another_member_is_refused() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let with_name = format!("member add m1 --learner --peer-urls {}", free_url());
     let with_url = format!("member add m2 --learner --peer-urls {}", cluster.endpoints[0]);
-    for (line, danger) in [
-        (&with_name, "another member has the name m1"),
-        (&with_url, "is a client URL of member m1"),
-    ] {
+    for (line, danger) in
+        [(&with_name, "already named m1"), (&with_url, "is a client URL of member m1")]
+    {
         for (flags, code) in [("", 5), ("--yes", 5), ("--dry-run", 5), ("--dry-run --force", 0)] {
             let done = run(&cluster, &format!("{line} {flags}")).expect(code);
             assert!(done.stderr_text().contains(danger), "{done}");
@@ -89,7 +88,7 @@ fn if_absent_prints_the_same_variables_again() {
         assert_eq!(again.stdout_text(), first.stdout_text());
     }
     let twin = run(&cluster, &line.replace("add m2", "add m1")).expect(0);
-    assert!(twin.stderr_text().contains("another member has the name m1"), "{twin}");
+    assert!(twin.stderr_text().contains("already named m1"), "{twin}");
     let document = run(&cluster, &format!("{line} -o json")).json();
     crate::conventions::schema::check("member-add", &document);
     assert_eq!(document["added"], false);
@@ -153,7 +152,7 @@ fn learner_is_not_recommended_while_etcd_would_refuse_it() {
     });
     members.stop(2);
     let preview = add(&members, "--learner --dry-run").expect(0);
-    assert!(preview.stderr_text().contains("accepts no new member while m3 is down"), "{preview}");
+    assert!(preview.stderr_text().contains("new members while m3 is down"), "{preview}");
     let voter = add(&members, "").expect(5);
     assert!(voter.stderr_text().contains("hint: start the members that are down"), "{voter}");
     assert!(!voter.stderr_text().contains("--learner"), "{voter}");

@@ -70,7 +70,7 @@ fn add_promote_and_remove(version: &Version) {
     assert_eq!(run(&cluster, &read).expect(0).stdout_text(), "yes");
 
     let again = run(&cluster, "member promote m4").expect(0);
-    assert!(again.stdout_text().contains(" is a voter already in cluster "), "{again}");
+    assert!(again.stdout_text().contains(" is already a voter in cluster "), "{again}");
     let removed = run(&cluster, "member remove m4").expect(0);
     assert!(
         removed.stdout_text().contains(&format!("{number:>16} removed from cluster")),

@@ -68,11 +68,11 @@ fn wrong_machine_changes_nothing() {
         ("m3 --data-dir m2", 5, "m2"),
         ("m2 --data-dir m3", 5, "belongs to m3"),
         ("m3 --data-dir m3 --settings of-m2", 5, "the settings are for m2"),
-        ("m3 --data-dir m3 --settings elsewhere", 2, "the settings have /var/lib/other"),
-        ("m3 --data-dir typo --settings yaml", 2, "the settings have /"),
+        ("m3 --data-dir m3 --settings elsewhere", 2, "the settings specify /var/lib/other"),
+        ("m3 --data-dir typo --settings yaml", 2, "the settings specify /"),
         ("m3 --data-dir .", 2, "is not an etcd data directory"),
         ("m3 --data-dir m3 --settings elsewhere", 2, "in a container"),
-        ("m3 --data-dir m3 --settings missing", 2, "leave out --settings"),
+        ("m3 --data-dir m3 --settings missing", 2, "omit --settings"),
         ("m3 --data-dir missing/m3", 2, "check the path"),
         ("m4", 4, "member add"),
         ("m4 --peer-urls http://127.0.0.1:2", 4, "member add"),
@@ -83,14 +83,14 @@ fn wrong_machine_changes_nothing() {
             "none of the members",
         ),
         ("m3 --data-dir typo --dry-run", 0, "typo has no data"),
-        ("--data-dir m3 --settings own -- true", 2, "the member is missing"),
+        ("--data-dir m3 --settings own -- true", 2, "no member was specified"),
         ("m4 --data-dir m4", 4, "--peer-urls"),
         ("m3 --data-dir m3 -- true", 2, "needs --data-dir and --settings"),
         ("m3 --data-dir m3 --settings own -- ./missing", 2, "cannot run"),
         ("m3 --data-dir m3 --settings own --dry-run -- false", 0, "member.old"),
         ("m3 --data-dir m3 --settings compose", 5, "Compose takes it from your shell"),
         ("m3 --data-dir m3 --settings mention --dry-run -q", 0, "line 2 of the settings mentions"),
-        ("m3 --data-dir m3 --settings forced", 5, "remove force-new-cluster in line 2"),
+        ("m3 --data-dir m3 --settings forced", 5, "remove force-new-cluster from line 2"),
         ("--dry-run -- m3", 0, ""),
     ] {
         let way_forward = if code == 0 { "" } else { "hint:" };
@@ -120,7 +120,7 @@ fn user_without_the_role_root_changes_no_file() {
     let local = "member replace m3 --data-dir m3 --settings own";
     let assert_is_denied = |line: &str| {
         let denied = site.run(&format!("{line} --user app:secret --wait=1s"));
-        assert_ends(denied, 7, &["the role root", "nothing was changed"]);
+        assert_ends(denied, 7, &["the root role", "nothing was changed"]);
         assert!(site.has("m3/member") && !site.has("own.old") && !site.has("m3.env"), "{line}");
     };
 
@@ -228,7 +228,7 @@ fn flags_are_left_to_a_person() {
         format!("command:\n- etcd\n- --name=m3\n- --initial-cluster=m3={}\n", site.0.peer_urls[2]);
     site.write("etcd.yaml", &manifest);
     let line = "member replace m3 --data-dir m3 --settings etcd.yaml";
-    let texts = ["in line 4 with --initial-cluster=m", "add --initial-cluster-state=existing"];
+    let texts = ["line 4 with --initial-cluster=m", "add --initial-cluster-state=existing"];
     let refused = assert_ends(site.run(line), 5, &texts);
     assert!(!site.has("m3/member.old"));
     let settings =
@@ -310,9 +310,9 @@ fn member_that_does_not_listen_at_its_peer_url_stays_a_learner() {
 
     // The corrected file has no effect until etcd restarts.
     site.write("own", &format!("ETCD_NAME=m3\n{correction}\n"));
-    assert_ends(site.run(line), 5, &["stays a learner", "restart etcd"]);
+    assert_ends(site.run(line), 5, &["remains a learner", "restart etcd"]);
     assert!(site.is_learner("m3"));
-    assert_ends(site.run(&format!("{line} --force")), 0, &["does not listen"]);
+    assert_ends(site.run(&format!("{line} --force")), 0, &["not listening"]);
     wait_for("the promotion", || !site.is_learner("m3"));
 }
 

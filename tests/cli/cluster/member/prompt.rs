@@ -101,7 +101,7 @@ fn expect_refusal(mut terminal: Terminal, reason: &str) {
     terminal.type_line("y");
     let (shown, code) = terminal.end();
     let shown = Vec::from_iter(shown.split_whitespace()).join(" ");
-    let (_, plan) = shown.split_once("has changed while the prompt was open").expect(&shown);
+    let (_, plan) = shown.split_once("changed while the prompt was open").expect(&shown);
     assert!(code == 5 && plan.contains("after: ") && plan.contains(reason), "{code}: {shown}");
 }
 
@@ -270,7 +270,7 @@ fn member_that_returns_during_the_prompt_is_not_replaced() {
     members.start_one(2, &newest(), &[]);
     wait_for("m3", || members.tool(words("endpoint health")).run().code == 0);
     for prompt in prompts {
-        expect_refusal(prompt, "it still responds");
+        expect_refusal(prompt, "still responding");
     }
     assert_eq!(member_list(&members), before);
 }

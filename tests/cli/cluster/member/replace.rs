@@ -109,7 +109,7 @@ fn replace_dead_member(version: &Version, arguments: &[&str]) {
     let read = format!("get before --raw --endpoints {}", cluster.endpoints[2]);
     assert_eq!(run(&cluster, &read).expect(0).stdout_text(), "1");
     let again = replace(&cluster, &folder, &flags).run().expect(0);
-    assert!(again.stdout_text().contains(" is a voter already in"), "{again}");
+    assert!(again.stdout_text().contains(" is already a voter in"), "{again}");
 }
 
 #[test]
@@ -227,7 +227,7 @@ fn replacement_keeps_the_client_urls_and_continues_only_in_its_cluster() {
     let corrected: String = corrected.collect();
     fs::write(&path, &corrected).unwrap();
     let mut continued = Running::start(replace(&cluster, &folder, ""));
-    continued.wait_for_stderr("after an interruption");
+    continued.wait_for_stderr("if this command is interrupted");
     continued.signal(Signal::KILL);
     assert_eq!(fs::read_to_string(&path).unwrap(), corrected);
 
@@ -282,8 +282,8 @@ fn unsafe_replacements_are_refused() {
         assert!(refused.stderr_text().contains(reason), "{refused}");
     };
     let to_url = format!("--peer-urls {url}");
-    refused(&to_url, 5, "it still responds, and its data would be lost");
-    refused("", 5, "it still responds");
+    refused(&to_url, 5, "still responding, and its data would be lost");
+    refused("", 5, "still responding");
     let file = format!("{to_url} --env no/such/folder/m3.env");
     refused(&file, 2, "no such file or directory");
     let taken = before[0]["peer_urls"][0].as_str().unwrap();
@@ -379,7 +379,7 @@ fn start_is_requested_after_each_voter_has_applied_the_addition() {
 #[test]
 #[ignore = "slow: waits for timeouts"]
 fn defragmenting_member_is_replaced_only_with_force() {
-    const WAIT_OR_FORCE: &str = "hint: wait until the defragmentation has ended; --force";
+    const WAIT_OR_FORCE: &str = "hint: wait for the defragmentation to finish; --force";
     // Older members respond to a status request during a defragmentation.
     let version = newest_since(&[3, 7]);
     // A defragmentation begins by locking its new file, and ends by renaming it. Only at the end

@@ -21,7 +21,7 @@ fn member_behind_a_broken_proxy_is_replaced_only_without_heartbeats() {
         };
 
         let refused = run("member replace m3 --yes --wait=1s").expect(5);
-        assert!(refused.stderr_text().contains("it still responds"), "{refused}");
+        assert!(refused.stderr_text().contains("still responding"), "{refused}");
         assert!(run("member list").expect(0).stdout_text().contains("m3"));
         run("member replace m3 --dry-run --force").expect(0);
 

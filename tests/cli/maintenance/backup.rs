@@ -101,7 +101,7 @@ fn backup_is_complete_checked_and_listed() {
         let etcd = server.version.program("etcd");
         let boot = format!("--boot --etcd {}", etcd.display());
         let booted = run("check", &folder, &boot).expect(0);
-        let expected = format!("etcd {} has started on a copy", server.version);
+        let expected = format!("etcd {} started on a copy", server.version);
         assert!(booted.stderr_text().contains(&expected), "{booted}");
         assert_eq!(booted.stdout_text().lines().count(), 1);
     });
@@ -232,7 +232,7 @@ fn prune_shows_reasons_and_asks() {
     assert_eq!(listed(&folder).len(), 5);
     for (answer, code, left) in [("n", 5, 5), ("y", 0, 3)] {
         let mut terminal = Terminal::start(program("prune", &folder, flags));
-        let shown = terminal.wait_for("Remove 2 backups of 3? [y/N] ");
+        let shown = terminal.wait_for("Remove 2 backups out of 3? [y/N] ");
         assert!(shown.contains(names[0]) && !shown.contains(names[2]), "{shown}");
         terminal.type_line(answer);
         assert_eq!(terminal.end().1, code);
@@ -264,10 +264,10 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     let list = listed(&folder);
     for (hour, problem) in [
         (1, "the JSON file cannot be used: damaged: EOF"),
-        (2, "it has version 3 of the format, and this etcdtool reads up to version 2"),
+        (2, "format version 3, but this etcdtool only reads up to version 2"),
         (3, "the JSON file is missing"),
         (4, "the snapshot is missing"),
-        (5, "the snapshot differs from its JSON file"),
+        (5, "the snapshot does not match its JSON file"),
     ] {
         let backup = &list[hour];
         let shown = backup["error"].as_str().unwrap();
@@ -436,7 +436,7 @@ fn wrong_names_and_commands_lead_to_the_right_ones() {
     for (line, code, text) in [
         ("snapshot save plain.db.age --yes", 5, "add --encrypt-to"),
         ("snapshot status plain.db.age", 2, "no such file"),
-        ("snapshot save plain.db.age --force", 0, "has no encryption"),
+        ("snapshot save plain.db.age --force", 0, "is not encrypted"),
         ("export s3://backups/keys.jsonl", 2, "writes only files"),
         ("snapshot save s3:b", 2, "s3://BUCKET/PATH"),
         ("snapshot save ./s3:b", 0, "checksum verified"),

@@ -135,7 +135,7 @@ fn bench_refuses_a_prefix_in_use_and_warns_of_other_keys() {
     refused.expect(5);
     assert_eq!(count_keys(server, "inuse/"), 1);
     let warned = tool(server, words(&format!("{line} other/"))).run().expect(0);
-    for message in ["warning: the cluster holds ", "writing 5 keys to be read"] {
+    for message in ["warning: the cluster holds ", "writing 5 keys for the benchmark"] {
         assert!(warned.stderr_text().contains(message), "{warned}");
     }
 }

@@ -164,7 +164,7 @@ fn check_perf_leaves_out_an_unreachable_endpoint() {
     let endpoints = format!("127.0.0.1:1,{}", server.endpoint_list());
     let line = format!("check perf --duration 100ms --prefix part/ --endpoints {endpoints}");
     let warned = tool(server, words(&line)).run();
-    let warning = "warning: 127.0.0.1:1 is not used: ";
+    let warning = "warning: skipping 127.0.0.1:1: ";
     assert!(warned.stderr_text().contains(warning), "{warned}");
     assert!(warned.stdout_text().contains("Throughput"), "{warned}");
     let line = "check perf --endpoints 127.0.0.1:1";

@@ -148,7 +148,7 @@ fn defrag_of_an_unreachable_member_exits_with_3_or_6() {
     assert_eq!(none.stdout_text(), "");
     let one = run(server, &format!("defrag --keep-going --endpoints {both}")).expect(6);
     assert_eq!(one.stdout_text().lines().count(), 1, "{one}");
-    assert!(one.stderr_text().contains("failed at 127.0.0.1:1"), "{one}");
+    assert!(one.stderr_text().contains("failed on 127.0.0.1:1"), "{one}");
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn defrag_cluster_takes_the_leader_last_and_stops_at_a_timeout() {
     let slow = run(&cluster, "defrag --cluster --timeout 1ns").expect(5);
     assert_eq!(slow.stdout_text().lines().count(), 1, "{slow}");
     assert!(slow.stderr_text().contains("longer than 1ns"), "{slow}");
-    assert!(slow.stderr_text().contains("hint: not started: m"), "{slow}");
+    assert!(slow.stderr_text().contains("hint: not attempted: m"), "{slow}");
     let all = run(&cluster, "defrag --cluster --timeout 1ns --keep-going").expect(5);
     assert_eq!(all.stdout_text().lines().count(), 3, "{all}");
 }
@@ -230,7 +230,10 @@ fn interrupted_defrag_reports_that_the_member_continues() {
         defrag.wait_for_stderr("defragmenting");
         let (ended, _, stderr) = defrag.signal(number);
         assert_eq!(ended, code);
-        assert!(stderr.contains(" continues in the background: it cannot be stopped"), "{stderr}");
+        assert!(
+            stderr.contains(" keeps defragmenting in the background: this cannot be stopped"),
+            "{stderr}"
+        );
         let others = "interrupted: 1 member was not defragmented; run the same command again";
         assert!(stderr.contains(others), "{stderr}");
     }
@@ -306,9 +309,9 @@ fn wrong_password_is_not_called_a_member_that_does_not_respond() {
     let server = Cluster::start(&newest(), 1, &["--auth"]);
     let defrag = |line: &str| tool(&server, words(line)).env("ETCDTOOL_USER", "root:wrong").run();
     let denied = defrag("defrag").expect(7);
-    assert!(denied.stderr_text().contains("a member has denied access: none was"), "{denied}");
+    assert!(denied.stderr_text().contains("a member denied access: none was"), "{denied}");
 
     let with_dead = format!("defrag --endpoints {},{}", server.endpoints[0], free_url());
     let both = defrag(&with_dead).expect(7);
-    assert!(both.stderr_text().contains("not all members respond"), "{both}");
+    assert!(both.stderr_text().contains("not all members are responding"), "{both}");
 }

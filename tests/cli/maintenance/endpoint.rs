@@ -82,15 +82,15 @@ fn unreachable_endpoints_exit_with_3_for_status_and_6_for_health() {
     insta::assert_snapshot!(format!("{}\n{}", status.snapshot(), health.snapshot()), @r#"
         code: 3
         --- stdout
-        127.0.0.1:1, unreachable, connect: connection refused, nothing listens there
-        127.0.0.1:2, unreachable, connect: connection refused, nothing listens there
+        127.0.0.1:1, unreachable, connect: connection refused, nothing is listening there
+        127.0.0.1:2, unreachable, connect: connection refused, nothing is listening there
         --- stderr
         hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
 
         code: 6
         --- stdout
-        127.0.0.1:1 is unhealthy: connect: connection refused, nothing listens there
-        127.0.0.1:2 is unhealthy: connect: connection refused, nothing listens there
+        127.0.0.1:1 is unhealthy: connect: connection refused, nothing is listening there
+        127.0.0.1:2 is unhealthy: connect: connection refused, nothing is listening there
         --- stderr
         hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
         "#);

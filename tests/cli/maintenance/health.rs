@@ -64,11 +64,16 @@ fn cluster_without_problems_is_healthy() {
     assert_eq!(healthy.stderr_text(), "");
     let shown = run(&cluster, "health --sample 0 -o json").expect(0);
     assert_eq!(shown.json()["verdict"], "healthy");
-    expect(&shown, "quorum", "ok", "3 of 3 voters respond, 1 more may fail");
-    expect(&shown, "leader", "ok", " leads in term ");
+    expect(
+        &shown,
+        "quorum",
+        "ok",
+        "3 of 3 voters respond; the cluster can tolerate 1 more failure",
+    );
+    expect(&shown, "leader", "ok", " is the leader in term ");
     expect(&shown, "alarms", "ok", "no alarm is raised");
     expect(&shown, "space", "ok", "% of its quota: ");
-    assert!(findings(&shown, "versions")[0].1.contains("no known fault as of 20"), "{shown}");
+    assert!(findings(&shown, "versions")[0].1.contains("no known faults as of 20"), "{shown}");
     let terminal = Terminal::start(tool(&cluster, words("health --sample 0")));
     let shown = terminal.end().0;
     assert!(
@@ -97,8 +102,13 @@ fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
     wait_for("a leader among the others", || run(&cluster, "get a --command-timeout 1s").code == 0);
     let frozen = health("").expect(6);
     assert_eq!(frozen.json()["verdict"], "degraded");
-    expect(&frozen, "quorum", "warn", "2 of 3 voters respond, 0 more may fail");
-    expect(&frozen, "members", "warn", "m3 does not respond: ");
+    expect(
+        &frozen,
+        "quorum",
+        "warn",
+        "2 of 3 voters respond; the cluster can tolerate 0 more failures",
+    );
+    expect(&frozen, "members", "warn", "m3 is not responding: ");
     health("--fail-on critical").expect(0);
     health("--exit-codes nagios").expect(1);
     health("--exit-codes nagios --fail-on critical").expect(0);
@@ -108,7 +118,7 @@ fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
         health("--fail-on critical").json()["verdict"] == "unhealthy"
     });
     let lost = health("").expect(6);
-    let message = "the cluster has no quorum: 1 of 3 voters responds, and 2 are needed";
+    let message = "the cluster has no quorum: 1 of 3 voters responds, but it needs 2";
     expect(&lost, "quorum", "critical", message);
     let plugin = run(&cluster, "health --sample 0 --exit-codes nagios").expect(2);
     let first = plugin.stdout_text().lines().next().unwrap();
@@ -200,7 +210,7 @@ fn full_database_is_critical() {
         let full = health().expect(6);
         assert_eq!(full.json()["verdict"], "unhealthy");
         expect(&full, "space", "critical", "of its quota: ");
-        expect(&full, "alarms", "critical", "m1 has raised the alarm NOSPACE");
+        expect(&full, "alarms", "critical", "m1 has raised the NOSPACE alarm");
     });
 }
 
@@ -210,9 +220,9 @@ fn versions_with_known_faults_are_a_warning() {
         let server = Cluster::start(version, 1, &[]);
         let health = run(&server, "health --sample 0 -o json");
         let (level, text) = match () {
-            () if !version.at_least(&[3, 5]) => ("warn", "gets no fixes any more"),
+            () if !version.at_least(&[3, 5]) => ("warn", "no longer receives fixes"),
             () if !version.at_least(&[3, 5, 3]) => ("warn", "can corrupt its data"),
-            () if version.at_least(&[3, 7, 5]) => ("ok", "has no known fault as of"),
+            () if version.at_least(&[3, 7, 5]) => ("ok", "has no known faults as of"),
             () if version.at_least(&[3, 7, 1]) => ("note", "defragmentation; 3.7.5 has the fix"),
             () => return,
         };
@@ -227,7 +237,7 @@ fn endpoints_of_several_clusters_are_critical() {
     for endpoints in [format!("{one},{other}"), format!("{other},{one}")] {
         let line = format!("health --sample 0 -o json --endpoints {endpoints}");
         let mixed = run(&clusters[0], &line).expect(6);
-        let message = "the endpoints belong to several clusters, and that of http";
+        let message = "the endpoints belong to several clusters, and the cluster at http";
         expect(&mixed, "members", "critical", message);
     }
 }
@@ -282,7 +292,7 @@ fn wrong_password_is_reported_once() {
         let refused = run(&cluster, &format!("{line} --user root:wrong")).expect(7);
         let text = refused.stdout_text();
         assert!(text.contains("invalid user ID or password"), "{refused}");
-        assert!(text.ends_with(" check the user name and the password\n"), "{refused}");
+        assert!(text.ends_with(" check the user name and password\n"), "{refused}");
         assert!(!text.contains("refused"), "{refused}");
         assert!(!refused.stderr_text().contains("invalid user ID"), "{refused}");
     }

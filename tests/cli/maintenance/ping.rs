@@ -100,11 +100,11 @@ fn ping_in_every_format() {
     $ etcdtool ping -o plain
     code: 0
     --- stdout
-    http://127.0.0.1:[port] dns skipped - it is an address
+    http://127.0.0.1:[port] dns skipped - it is an IP address
     http://127.0.0.1:[port] connect ok [time] 127.0.0.1:[port]
-    http://127.0.0.1:[port] tls skipped - the endpoint has no TLS
+    http://127.0.0.1:[port] tls skipped - the endpoint does not use TLS
     http://127.0.0.1:[port] http2 ok [time] the server speaks HTTP/2
-    http://127.0.0.1:[port] authentication skipped - no user is given
+    http://127.0.0.1:[port] authentication skipped - no user is set
     http://127.0.0.1:[port] status ok [time] etcd 3.7.5, leader [id] of cluster [id]
     http://127.0.0.1:[port] serializable_read ok [time] at revision 1
     http://127.0.0.1:[port] linearizable_read ok [time] at revision 1
@@ -115,11 +115,11 @@ fn ping_in_every_format() {
     --- stdout
     │ STEP ┆ RESULT ┆ TOOK ┆ DETAIL │
     │ m1 ┆ ok ┆ [time] ┆ http://127.0.0.1:[port] │
-    │ dns ┆ skipped ┆ - ┆ it is an address │
+    │ dns ┆ skipped ┆ - ┆ it is an IP address │
     │ connect ┆ ok ┆ [time] ┆ 127.0.0.1:[port] │
-    │ tls ┆ skipped ┆ - ┆ the endpoint has no TLS │
+    │ tls ┆ skipped ┆ - ┆ the endpoint does not use TLS │
     │ http2 ┆ ok ┆ [time] ┆ the server speaks HTTP/2 │
-    │ authentication ┆ skipped ┆ - ┆ no user is given │
+    │ authentication ┆ skipped ┆ - ┆ no user is set │
     │ status ┆ ok ┆ [time] ┆ etcd 3.7.5, leader [id] of cluster [id] │
     │ serializable_read ┆ ok ┆ [time] ┆ at revision 1 │
     │ linearizable_read ┆ ok ┆ [time] ┆ at revision 1 │
@@ -146,7 +146,7 @@ fn ping_in_every_format() {
               "step": "dns",
               "result": "skipped",
               "took_seconds": null,
-              "detail": "it is an address",
+              "detail": "it is an IP address",
               "error": null
             },
             {
@@ -160,7 +160,7 @@ fn ping_in_every_format() {
               "step": "tls",
               "result": "skipped",
               "took_seconds": null,
-              "detail": "the endpoint has no TLS",
+              "detail": "the endpoint does not use TLS",
               "error": null
             },
             {
@@ -174,7 +174,7 @@ fn ping_in_every_format() {
               "step": "authentication",
               "result": "skipped",
               "took_seconds": null,
-              "detail": "no user is given",
+              "detail": "no user is set",
               "error": null
             },
             {
@@ -231,7 +231,7 @@ fn ping_in_every_format() {
       - step: dns
         result: skipped
         took_seconds: null
-        detail: it is an address
+        detail: it is an IP address
         error: null
       - step: connect
         result: ok
@@ -241,7 +241,7 @@ fn ping_in_every_format() {
       - step: tls
         result: skipped
         took_seconds: null
-        detail: the endpoint has no TLS
+        detail: the endpoint does not use TLS
         error: null
       - step: http2
         result: ok
@@ -251,7 +251,7 @@ fn ping_in_every_format() {
       - step: authentication
         result: skipped
         took_seconds: null
-        detail: no user is given
+        detail: no user is set
         error: null
       - step: status
         result: ok

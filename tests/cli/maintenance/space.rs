@@ -86,7 +86,7 @@ fn full_cluster_is_writable_after_reclaim() {
         fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
         run(&cluster, "put refused x").expect(1);
         let plan = reclaim(&cluster, "--dry-run").expect(0);
-        assert!(plan.stdout_text().contains("with the prefix 'jobs/'"), "{plan}");
+        assert!(plan.stdout_text().contains("under the prefix 'jobs/'"), "{plan}");
         check("space-reclaim", &reclaim(&cluster, "--dry-run -o json").expect(0).json());
         run(&cluster, "get kept --rev 2").expect(0);
 
@@ -268,7 +268,7 @@ fn reclaim_needs_all_members() {
     signal(cluster.pids[1], Signal::KILL);
     wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
     let refused = reclaim(&cluster, "--yes").expect(6);
-    assert!(refused.stderr_text().contains("not all members respond"), "{refused}");
+    assert!(refused.stderr_text().contains("not all members are responding"), "{refused}");
     // Nothing was compacted.
     run(&cluster, "get a --rev 2").expect(0);
     let space = run(&cluster, "space").expect(6);
@@ -292,7 +292,7 @@ fn printed_commands_free_a_cluster_with_a_dead_member() {
         "--physical --keep 1`",
         "repeat steps 2 and 3",
         "or lower --keep",
-        "4. when m3",
+        "4. once m3",
         "reclaim --keep 1`",
     ] {
         assert!(refused.stderr_text().contains(text), "{refused}");

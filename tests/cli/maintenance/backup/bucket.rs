@@ -181,7 +181,7 @@ fn object_with_the_name_of_a_location_does_not_hide_backups_silently() {
         let run = |line: &str| stderr_of(program(store, SERVERS.newest(), line), 0);
         run("backup create STORE/hidden");
         let refused = stderr_of(program(store, SERVERS.newest(), "snapshot save STORE/hidden"), 5);
-        assert!(refused.contains("is a location of backups"), "{refused}");
+        assert!(refused.contains("is a backup location"), "{refused}");
         run("snapshot save STORE/hidden.db");
         assert!(!store.names("hidden").is_empty());
 

@@ -52,7 +52,12 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
 
     // Without the key, the backup is neither good nor damaged.
     assert!(run("check", &folder, "").expect(1).stderr_text().contains("--identity"));
-    assert!(run("check", &folder, &other.identity()).expect(2).stderr_text().contains("no key in"));
+    assert!(
+        run("check", &folder, &other.identity())
+            .expect(2)
+            .stderr_text()
+            .contains("none of the keys in")
+    );
     run("status", &folder, "").expect(0);
     run("verify", &folder, &key.identity()).expect(0);
     let temporary = Folder::new();
@@ -62,7 +67,7 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
     assert!(temporary.names().is_empty());
 
     let plain = create(server, &folder, "--keep-last 1 --force").run().expect(0);
-    assert_eq!(plain.stderr_text().matches("has no encryption").count(), 1, "{plain}");
+    assert_eq!(plain.stderr_text().matches("is encrypted, but").count(), 1, "{plain}");
     assert_eq!(folder.names().len(), 2);
     assert_eq!(listed(&folder)[0]["encrypted"], false);
 }

@@ -176,7 +176,7 @@ fn any_second_is_read_and_restored_from_encrypted_changes() {
     assert_eq!(it.restored("shop/a", &format!("{at} {}", key.identity())), "confidential");
     let full = time::date_and_time(at["--at @".len()..].parse().unwrap());
     let undelete = format!("undelete shop/ --prefix --at {} {backups}", &full[11..19]);
-    assert_ends(it.run(&undelete), 0, &[&format!("state of {full}")]);
+    assert_ends(it.run(&undelete), 0, &[&format!("state as of {full}")]);
     assert!(it.run("get shop/a").stdout_text().contains("confidential"));
     assert_ne!(it.run(&format!("get shop/a {at} --backups b")).code, 0);
 }

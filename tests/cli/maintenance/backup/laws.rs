@@ -244,7 +244,7 @@ fn unreadable_backup_is_skipped_only_if_it_is_older(scene: &Scene) {
     let create = scene.program("create", &place, "--keep-last 1");
     let created = through(&newest, create).run().expect(0);
     assert!(
-        created.stderr_text().contains("has a problem: the store does not return it"),
+        created.stderr_text().contains("has a problem: it cannot be read from the store"),
         "{created}"
     );
     assert_eq!(scene.assert_laws(&place, &created).len(), 2);

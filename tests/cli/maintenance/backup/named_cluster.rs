@@ -49,7 +49,7 @@ fn named_cluster_selects_its_own_backups() {
     site.run("backup status b --context dead").run().expect(0);
     let other = stderr_of(site.run("backup restore b --data-dir other --context staging"), 5);
     assert!(other.contains(&format!("cluster {prod_id}: its newest backup")), "{other}");
-    assert!(other.contains("(has responded): it has no good backup"), "{other}");
+    assert!(other.contains("(responded): it has no good backup"), "{other}");
     site.run("backup restore b --data-dir only --context prod").run().expect(0);
 
     let listed = site.run("backup list b -o json").run().expect(0).json();
@@ -69,7 +69,8 @@ fn named_cluster_selects_its_own_backups() {
     }
     site.run(&format!("backup status b --context unknown --cluster-id {prod_id}")).run().expect(0);
     assert!(
-        stderr_of(site.run("backup list b --context prod"), 0).contains("cannot select backups")
+        stderr_of(site.run("backup list b --context prod"), 0)
+            .contains("cannot be used to select backups")
     );
 
     site.run("backup prune b --keep-last 1").env("ETCDTOOL_CONTEXT", "staging").run().expect(0);
@@ -80,7 +81,7 @@ fn named_cluster_selects_its_own_backups() {
     // The cluster that responds may have started empty under an old ID.
     let restore = format!("backup restore b --data-dir new --endpoints {}", prod.endpoint_list());
     let unclear = stderr_of(site.run(&restore), 5);
-    assert!(unclear.contains(&format!("cluster {prod_id} (has responded): ")), "{unclear}");
+    assert!(unclear.contains(&format!("cluster {prod_id} (responded): ")), "{unclear}");
     assert!(unclear.contains(&staging_id) && unclear.contains("at revision 2"), "{unclear}");
     site.run(&format!("{restore} --cluster-id {prod_id}")).run().expect(0);
     assert_eq!(site.run("get origin --raw --from new").run().expect(0).stdout_text(), "prod");

@@ -161,7 +161,7 @@ fn backup_that_a_stopped_pipeline_may_have_published_is_named() {
     let (code, _, stderr) = saving.signal(Signal::TERM);
     assert_ne!(code, 0);
     let name = std::fs::read_to_string(folder.path("published")).unwrap();
-    let warning = format!("for {}, it can be incomplete", name.trim());
+    let warning = format!("for {}, it may be incomplete", name.trim());
     assert!(stderr.contains(&warning), "{stderr}");
 }
 

@@ -44,7 +44,7 @@ fn unconfirmed_backup_fails_the_checks_and_is_restored_only_by_its_name() {
     assert_eq!(names, [good.as_str(), &unconfirmed]);
     for command in ["status", "check"] {
         let failed = run(command, &folder, "").expect(6);
-        assert!(failed.stdout_text().contains("no majority confirmed"), "{failed}");
+        assert!(failed.stdout_text().contains("not confirmed by a majority"), "{failed}");
     }
     assert!(restored("").contains(&good) && restored("--force").contains(&good));
     assert!(restored(&format!("--at {unconfirmed}")).contains(&unconfirmed));

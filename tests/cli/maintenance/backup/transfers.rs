@@ -40,12 +40,12 @@ fn incomplete_listing_is_an_error() {
         ("s3", s3(token), "repeated"),
         ("s3", prefixed.to_owned(), "no token"),
         ("s3", "<ListBucketResult><Name>b</Name>".into(), "cannot list"),
-        ("s3", "<ListAllMyBucketsResult/>".into(), "not a listing"),
-        ("s3", web_page.clone(), "not a listing"),
-        ("s3", String::new(), "not a listing"),
+        ("s3", "<ListAllMyBucketsResult/>".into(), "not a bucket listing"),
+        ("s3", web_page.clone(), "not a bucket listing"),
+        ("s3", String::new(), "not a bucket listing"),
         ("az", azure(""), "no token"),
         ("az", azure("<NextMarker>a</NextMarker>"), "repeated"),
-        ("az", web_page, "not a listing"),
+        ("az", web_page, "not a container listing"),
     ] {
         let mock = HttpMock::start(move |_| Reply::With(200, page.clone()));
         let program = with_keys(offline_line(&format!("backup list {scheme}://backups")))

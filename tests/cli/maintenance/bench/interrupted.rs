@@ -70,12 +70,12 @@ fn clean_up_at_a_frozen_member_times_out() {
     checking.send(Signal::TERM);
     let (ended, _, stderr) = benching.signal(Signal::TERM);
     assert_eq!(ended, 143, "{stderr}");
-    let error = "not all leases could be revoked: timeout: no response within 6s; they expire by themselves, 60 s after";
+    let error = "not all leases could be revoked: timeout: no response within 6s; they will expire on their own, 60 s after";
     assert!(stderr.contains(error), "{stderr}");
     let (ended, _, stderr) = checking.end();
     crate::support::signal(server.pids[0], Signal::CONT);
     assert_eq!(ended, 143, "{stderr}");
-    let error = "the keys below 'cut/' could not be removed: timeout: no response within 6s; delete them: `etcdtool del cut/ --prefix`";
+    let error = "the keys under 'cut/' could not be removed: timeout: no response within 6s; delete them: `etcdtool del cut/ --prefix`";
     assert!(stderr.contains(error), "{stderr}");
 }
 
@@ -128,7 +128,7 @@ fn silent_member_is_reported_once() {
     is_silent.store(true, Ordering::SeqCst);
     let (ended, _, stderr) = running.signal(Signal::INT);
     assert_eq!(ended, 130, "{stderr}");
-    let count = stderr.matches("does not respond to a status request").count();
+    let count = stderr.matches("is not responding to status requests").count();
     assert!((1..=5).contains(&count), "{count}: {stderr}");
 }
 

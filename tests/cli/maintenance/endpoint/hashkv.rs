@@ -109,8 +109,8 @@ fn hashkv_compare_names_members_that_differ() {
         --- stdout
         the members differ: [name]: hash 1393549452 at revision 4; [name]: hash 2832135975 at revision 4
         --- stderr
-        warning: http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other
-        error: the members differ, first in the keys a, b, c
+        warning: http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, which can happen if the same restore is run on two machines: a write to one does not reach the other
+        error: the members differ, starting with the keys a, b, c
           hint: `etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys
 
         $ etcdtool endpoint hashkv --compare -o table
@@ -123,8 +123,8 @@ fn hashkv_compare_names_members_that_differ() {
         │ -    ┆ http://127.0.0.1:[port] ┆ [id] ┆ 2832135975 ┆ 4           ┆ -            ┆ the members differ │
         └──────┴────────────────────────┴──────────────────┴────────────┴─────────────┴──────────────┴────────────────────┘
         --- stderr
-        warning: http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other
-        error: the members differ, first in the keys a, b, c
+        warning: http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, which can happen if the same restore is run on two machines: a write to one does not reach the other
+        error: the members differ, starting with the keys a, b, c
           hint: `etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys
 
         $ etcdtool endpoint hashkv --compare -o json
@@ -177,16 +177,16 @@ fn hashkv_compare_names_members_that_differ() {
           ]
         }
         --- stderr
-        {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"}
-        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
+        {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, which can happen if the same restore is run on two machines: a write to one does not reach the other"}
+        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, starting with the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
 
         $ etcdtool endpoint hashkv --compare -o jsonl
         code: 6
         --- stdout
         {"ok":false,"verdict":"differ","reason":"the members differ: [name]: hash 1393549452 at revision 4; [name]: hash 2832135975 at revision 4","different_keys":[{"key":"a"},{"key":"b"},{"key":"c"}],"endpoints":[{"endpoint":"http://127.0.0.1:[port]","name":null,"ok":true,"error":null,"hash":{"cluster_id":"[id]","member_id":"[id]","revision":4,"hash":1393549452,"hash_revision":4,"compact_revision":null}},{"endpoint":"http://127.0.0.1:[port]","name":null,"ok":true,"error":null,"hash":{"cluster_id":"[id]","member_id":"[id]","revision":4,"hash":2832135975,"hash_revision":4,"compact_revision":null}}]}
         --- stderr
-        {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"}
-        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
+        {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, which can happen if the same restore is run on two machines: a write to one does not reach the other"}
+        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, starting with the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
 
         $ etcdtool endpoint hashkv --compare -o yaml
         code: 6
@@ -222,8 +222,8 @@ fn hashkv_compare_names_members_that_differ() {
             hash_revision: 4
             compact_revision: null
         --- stderr
-        {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"}
-        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
+        {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, which can happen if the same restore is run on two machines: a write to one does not reach the other"}
+        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, starting with the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
         "#);
 }
 

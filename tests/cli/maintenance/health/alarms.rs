@@ -36,7 +36,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
         run("put refused x").expect(1);
         let health = run("health --sample 0 -o json").expect(6);
         assert_eq!(health.json()["verdict"], "unhealthy");
-        expect(&health, "alarms", "critical", "the alarm NOSPACE of 77, ");
+        expect(&health, "alarms", "critical", "NOSPACE alarm is left over from 77, ");
         let space = run("space -o json").expect(0).json();
         check("space", &space);
         let stray = serde_json::json!([{"member_id": "77", "alarm": "NOSPACE"}]);
@@ -47,7 +47,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
             ("endpoint status -o table", 0, "alarm NOSPACE of 77"),
             ("endpoint health", 6, "alarm raised: NOSPACE"),
             ("top -c 1 -i 100ms", 0, "alarms=NOSPACE"),
-            ("upgrade check", 5, "the alarm NOSPACE of 77, "),
+            ("upgrade check", 5, "NOSPACE alarm is left over from 77, "),
             // As with every NOSPACE, it serves reads and deletions.
             ("health --ready", 0, "ready"),
         ] {
@@ -62,7 +62,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
 
         raise(&cluster, AlarmType::Corrupt);
         let not_ready = run("health --ready").expect(6);
-        assert_eq!(not_ready.stdout_text(), "not ready: the alarm CORRUPT is raised\n");
+        assert_eq!(not_ready.stdout_text(), "not ready: the CORRUPT alarm is raised\n");
         run("health --sample 0").expect(6);
     });
 }
@@ -181,7 +181,7 @@ fn each_reader_of_a_backup_warns_once_of_its_corrupt_alarm() {
             "snapshot salvage a.db salvaged.jsonl",
         ] {
             let read = run(line);
-            assert_eq!(read.stderr_text().matches("alarm CORRUPT").count(), warnings, "{read}");
+            assert_eq!(read.stderr_text().matches("CORRUPT alarm").count(), warnings, "{read}");
         }
     }
 }
@@ -224,7 +224,7 @@ fn backup_records_an_alarm_that_only_its_snapshot_has() {
         let created = tool(&cluster, words(&line)).in_folder(folder.path()).run().expect(6);
         assert_eq!(created.json()["backup"]["corrupt_alarm"], true, "{created}");
         assert_eq!(
-            created.stderr_text().matches("alarm CORRUPT is raised").count(),
+            created.stderr_text().matches("CORRUPT alarm is raised").count(),
             1,
             "{created}"
         );

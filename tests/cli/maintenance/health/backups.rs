@@ -29,6 +29,6 @@ fn missing_and_old_backups_are_a_warning() {
     *newest = json!(newest.as_i64().unwrap() - 27 * 3600);
     std::fs::write(saved, bundle.to_string()).unwrap();
     let old = offline(["health", "-o", "json", "--from", saved]).run().expect(6);
-    expect(&old, "backups", "warn", "there is no new backup");
+    expect(&old, "backups", "warn", "no new backup");
     run(&cluster, "health --backups /no/such/folder").expect(2);
 }

@@ -54,13 +54,7 @@ fn saved_measurements_are_judged_without_the_cluster() {
             "warn",
             "9.0 failed proposals",
         ),
-        (
-            metrics("clock_difference"),
-            json!([4.0, 5.0]),
-            "clock",
-            "warn",
-            " ahead of the clock of ",
-        ),
+        (metrics("clock_difference"), json!([4.0, 5.0]), "clock", "warn", " s ahead of "),
         (
             status("db_size"),
             json!(1_700_000_000),
@@ -109,7 +103,7 @@ fn other_files_are_refused() {
     for (content, reason) in [
         ("", "is damaged, or was not written by 'health --save'"),
         ("{\"format\": \"etcdtool-health\", \"format_version\": 1}", "is damaged"),
-        ("{\"format\": \"etcdtool-health\", \"format_version\": 9}", "a later version"),
+        ("{\"format\": \"etcdtool-health\", \"format_version\": 9}", "a newer version"),
         ("{\"format\": \"other\", \"format_version\": 1}", "was not written by 'health --save'"),
     ] {
         let path = file("no-bundle.json", content);

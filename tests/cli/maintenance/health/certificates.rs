@@ -32,11 +32,11 @@ fn expired_authority_is_critical() {
     let members = member(members, &newest(), &flags, unchecked);
     let line = format!("health --sample 0 -o json {}", authority.flag());
     let refused = members.tool(words(&line)).run().expect(6);
-    let cause = "'CN=old', which has expired on 2020-01-01";
+    let cause = "'CN=old', which expired on 2020-01-01";
     assert!(refused.stdout_text().contains(cause), "{refused}");
     let line = format!("health --sample 0 -o json {unchecked}");
     let health = members.tool(words(&line)).run().expect(6);
-    expect(&health, "certificates", "critical", "the authority CN=old has expired");
+    expect(&health, "certificates", "critical", "the CA certificate CN=old has expired");
 }
 
 #[test]
@@ -80,8 +80,8 @@ fn renewed_peer_certificate_that_members_would_refuse_is_noted() {
     let mut for_servers = certificate(NAMES, "peer");
     for_servers.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     for (renewed, flaw) in [
-        (for_servers, "m1 lacks the usage clientAuth:"),
-        (certificate(&["other.test"], "peer"), "m1 lacks the host of its peer URL"),
+        (for_servers, "m1 does not have the clientAuth key usage:"),
+        (certificate(&["other.test"], "peer"), "m1 does not include the host of its peer URL"),
     ] {
         authority.sign("peer", &renewed);
         let health = members.tool(words("health --sample 0 -o json")).run();

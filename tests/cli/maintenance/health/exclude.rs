@@ -10,7 +10,7 @@ use crate::support::{
     Cluster, Finished, Members, Running, installed, newest, offline, offline_line, run, tool, words,
 };
 
-const OLD: &str = "etcd 3.4.23 gets no fixes any more";
+const OLD: &str = "etcd 3.4.23 no longer receives fixes";
 const ADVICE: &str = "add --exclude versions";
 
 /// Saves the measurements of one member, as if it ran etcd 3.4 and needed this time for a sync.

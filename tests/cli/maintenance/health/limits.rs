@@ -93,7 +93,7 @@ fn free_pages_are_a_note_only_below_half_of_a_known_quota() {
 #[test]
 fn note_of_a_sound_cluster_is_on_stderr_in_a_pipe() {
     let report = Report::with_size(300_000_000, 2_000_000_000);
-    let note = "could free 61% of its database file";
+    let note = "could free 61% of its 300 MB database file";
     for flags in ["", "-o plain", "--exit-codes nagios"] {
         let piped = report.health(flags).expect(0);
         assert_eq!(piped.stdout_text(), "healthy\n");
@@ -152,7 +152,7 @@ fn distance_of_the_client_is_subtracted_from_a_read() {
         let mut report = Report::new();
         report.member(0)["distance_seconds"] = json!(distance);
         report.member(0)["read_seconds"]["value"] = json!(read);
-        super::expect(&report.health("-o json"), "reads", expected, &format!("needs {read}s"));
+        super::expect(&report.health("-o json"), "reads", expected, &format!("takes {read}s"));
     }
 }
 
@@ -243,7 +243,7 @@ fn wrong_threshold_is_refused_with_the_four_checks() {
     }
     for limit in ["space=90%", "space=80%:60%"] {
         let refused = health(limit);
-        assert!(refused.stderr_text().contains("after the critical limit"), "{refused}");
+        assert!(refused.stderr_text().contains("above the critical limit"), "{refused}");
     }
     health("space=60% --live");
 }

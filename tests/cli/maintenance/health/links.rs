@@ -42,7 +42,7 @@ fn one_closed_peer_url_is_a_note_and_two_are_a_warning() {
         wait_for("the warning", || levels(&members, "1s", "m2 and m3 cannot") == ["warn"]);
         assert_eq!(levels(&members, "0", "m2 and m3 cannot"), ["note"]);
         let health = members.tool(words("health --sample 0 -o json")).run();
-        expect(&health, "quorum", "ok", "0 more may fail");
+        expect(&health, "quorum", "ok", "tolerate 0 more failures");
         let top = members.tool(words("top -c 1 -i 200ms -o jsonl")).run().expect(0);
         assert_eq!(top.json()["fault_tolerance"], 0, "{top}");
         let diagnosed = members.tool(["diagnose"]).run().expect(6);
@@ -71,7 +71,7 @@ fn https_peer_url_is_a_warning_if_it_answers_without_tls_but_not_if_it_only_clos
 fn voter_without_a_leader_is_no_reserve() {
     let report = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/incidents/link-cut.json");
     let health = offline(["health", "-o", "json", "--from", report]).run().expect(6);
-    expect(&health, "quorum", "warn", "1 has no leader, 0 more may fail");
+    expect(&health, "quorum", "warn", "1 has no leader; the cluster can tolerate 0 more failures");
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn rates_and_percentiles_are_those_during_the_sample() {
         let disk = findings(&health, "disk");
         let is_shown = |text: &str| disk.iter().any(|(_, message)| message.contains(text));
         assert!(is_shown(" to commit to its database (99th percentile)"), "{health}");
-        assert!(is_shown(" to sync its log to the disk (99th percentile)"), "{health}");
+        assert!(is_shown(" to sync its log to disk (99th percentile)"), "{health}");
         assert!(findings(&health, "requests")[1].1.contains(" requests"), "{health}");
         assert!(findings(&health, "clock")[0].1.contains(" differ by less than "), "{health}");
     });
@@ -51,7 +51,7 @@ fn fast_growth_and_failed_requests_are_found() {
     wait_for("growth", || {
         let found = findings(&health(), "space");
         let is_growth = |(level, message): &(String, String)| {
-            level == "warn" && message.contains("and the rest lasts ")
+            level == "warn" && message.contains("and will run out in ")
         };
         found.iter().any(is_growth)
     });
@@ -69,13 +69,13 @@ fn fast_growth_and_failed_requests_are_found() {
 fn repeated_leader_changes_are_a_warning() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let stable = run(&cluster, "health --sample 0 --exclude versions -o json").expect(0);
-    expect(&stable, "leader", "ok", " leads in term ");
+    expect(&stable, "leader", "ok", " is the leader in term ");
     for member in ["m1", "m2", "m3", "m1", "m2"] {
         let line = format!("move-leader {member}");
         wait_for("the new leader", || run(&cluster, &line).code == 0);
     }
     let changed = run(&cluster, "health --sample 0 --exclude versions -o json").expect(6);
-    expect(&changed, "leader", "warn", " changes of the leader");
+    expect(&changed, "leader", "warn", " leader changes");
     let leader = &changed.json()["findings"][0];
     assert!(leader["since"].as_str().unwrap().ends_with('Z'), "{leader}");
     let (during, _) = both(
@@ -87,7 +87,9 @@ fn repeated_leader_changes_are_a_warning() {
             }
         },
     );
-    expect(&during, "leader", "warn", " of the leader within 2 s");
+    for text in [" leader change", " within 2 s"] {
+        expect(&during, "leader", "warn", text);
+    }
 }
 
 #[test]
@@ -100,7 +102,7 @@ fn closed_metrics_are_unknown_and_can_be_named() {
     let member = Members::start(&newest(), 1, &[&flags[0], &flags[1]]);
     let line = "health --sample 100ms -o json";
     let closed = member.tool(words(line)).run().expect(0);
-    expect(&closed, "metrics", "unknown", "m1 returns no metrics: ");
+    expect(&closed, "metrics", "unknown", "m1 did not return metrics: ");
     expect(&closed, "metrics", "unknown", "pass --metrics-url");
     assert_eq!(closed.json()["verdict"], "healthy");
     let line = format!("{line} --metrics-url {metrics}");
@@ -109,7 +111,7 @@ fn closed_metrics_are_unknown_and_can_be_named() {
     assert!(!findings(&open, "requests").is_empty(), "{open}");
     let other = Cluster::start(&newest(), 1, &[]);
     let wrong = run(&other, &line).expect(0);
-    expect(&wrong, "metrics", "unknown", "no --metrics-url has them");
+    expect(&wrong, "metrics", "unknown", "no --metrics-url serves");
 }
 
 #[test]
@@ -147,7 +149,7 @@ fn leader_without_cpu_is_found() {
             let health = run(&cluster, "health --sample 5s -o json --command-timeout 30s");
             let found = findings(&health, "cpu");
             matches!(&found[..], [(level, message)] if level == "warn"
-                && message.starts_with("m1 leads, but ") && message.ends_with("it lacks CPU"))
+                && message.starts_with("m1 is the leader, but is short of CPU"))
         });
         is_done.store(true, Ordering::SeqCst);
     };
@@ -178,7 +180,7 @@ fn large_unused_part_of_a_database_is_a_warning_from_half_of_the_quota() {
     let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=450000000"]);
     free_most_pages(&cluster);
     let health = run(&cluster, "health --sample 0 -o json").expect(6);
-    expect(&health, "fragmentation", "warn", "% of its database file");
+    expect(&health, "fragmentation", "warn", " database file");
     run(&cluster, "defrag --cluster").expect(0);
     run(&cluster, "health --sample 0 --exclude versions").expect(0);
 }

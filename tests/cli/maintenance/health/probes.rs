@@ -121,7 +121,7 @@ fn corrupt_alarm_is_found_although_the_status_needs_a_login() {
         client.alarm(AlarmAction::Activate, AlarmType::Corrupt, Some(options)).await.unwrap();
     });
     let not_ready = ready(member).run().expect(6);
-    assert_eq!(not_ready.stdout_text(), "not ready: the alarm CORRUPT is raised\n");
+    assert_eq!(not_ready.stdout_text(), "not ready: the CORRUPT alarm is raised\n");
 
     // Without evidence of the alarm, the probe passes.
     let (missing, _) = Proxy::replacing(member, b"/readyz", b"/absent");

@@ -47,13 +47,13 @@ fn slow_network_is_a_warning_also_beside_a_disk_that_cannot_explain_it() {
     });
     is_slow.store(true, Ordering::SeqCst);
     let health = members.tool(words("health --sample 3s -o json")).run();
-    assert!(has(&health, "network", "warn", "m1 needs about "), "{health}");
+    assert!(has(&health, "network", "warn", "m1 takes about "), "{health}");
 
     let _disk = SlowDisk::of(members.pid(2), "30ms");
     let writes = || (0..12).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
     let (health, ()) = both(|| members.tool(words("health --sample 4s -o json")).run(), writes);
-    assert!(has(&health, "disk", "note", "m3 needs "), "{health}");
-    assert!(has(&health, "network", "warn", "m1 needs about "), "{health}");
+    assert!(has(&health, "disk", "note", "m3 takes "), "{health}");
+    assert!(has(&health, "network", "warn", "m1 takes about "), "{health}");
 }
 
 #[test]
@@ -91,8 +91,8 @@ fn slow_disk_of_the_leader_is_a_warning() {
     let _disk = SlowDisk::of(members.pid(0), "80ms");
     let writes = || (0..24).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
     let (health, ()) = both(|| members.tool(words("health -o json")).run(), writes);
-    assert!(!has(&health, "network", "warn", "m1 needs about "), "{health}");
-    assert!(has(&health, "disk", "warn", "m1 leads, but needs "), "{health}");
+    assert!(!has(&health, "network", "warn", "m1 takes about "), "{health}");
+    assert!(has(&health, "disk", "warn", "m1 is the leader, but takes "), "{health}");
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn leader_is_a_warning_although_all_disks_are_equally_slow() {
     let _disks = [0, 1, 2].map(|place| SlowDisk::of(members.pid(place), "80ms"));
     let writes = || (0..24).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
     let (health, ()) = both(|| members.tool(words("health -o json")).run(), writes);
-    assert!(has(&health, "disk", "warn", "m1 needs more than "), "{health}");
+    assert!(has(&health, "disk", "warn", "m1 usually takes more than "), "{health}");
 }
 
 #[test]

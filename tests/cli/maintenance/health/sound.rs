@@ -28,12 +28,12 @@ macro_rules! states {
 states! {
     short_lived_certificates:   1 voters, needs "",                           notes "";
     old_auto_tls:               1 voters, needs "--insecure-skip-tls-verify", notes "is from --auto-tls";
-    separate_peer_certificates: 3 voters, needs "",                           notes "lacks the usage clientAuth";
+    separate_peer_certificates: 3 voters, needs "",                           notes "does not have the clientAuth key usage";
     free_pages:                 1 voters, needs "",                           notes "could free";
     well_filled_quota:          1 voters, needs "--threshold space=90%:95%",  notes "";
     rolling_restart:            5 voters, needs "",                           notes "";
     logins_without_auth:        1 voters, needs "",                           notes "";
-    one_reachable_follower:     3 voters, needs "--exclude members",          notes "a frozen voter can go unnoticed";
+    one_reachable_follower:     3 voters, needs "--exclude members",          notes "a frozen voter may go unnoticed";
     permanent_learner:          3 voters, needs "",                           notes "";
 }
 
@@ -66,7 +66,7 @@ impl Expected {
 }
 
 fn is_about_speed(line: &str) -> bool {
-    line.starts_with("note: ") && (line.contains(" needs ") || line.contains(" delays "))
+    line.starts_with("note: ") && (line.contains(" takes ") || line.contains(" delayed "))
 }
 
 fn endpoints(urls: &[String]) -> String {

@@ -6,7 +6,7 @@ use crate::support::{
 };
 
 const ADVICE: &str = "add --exclude members";
-const CAVEAT: &str = "a failed voter can go unnoticed";
+const CAVEAT: &str = "a failed voter may go unnoticed";
 
 #[test]
 #[ignore = "slow: starts three members, and kills one"]
@@ -36,7 +36,7 @@ fn accepted_members_hide_a_dead_voter_only_without_metrics_and_with_a_warning() 
     let blind = health("--exclude members").expect(0);
     assert!(blind.stderr_text().contains(CAVEAT), "{blind}");
     let connected = health(&with_metrics).expect(0);
-    assert!(connected.stderr_text().contains("a frozen voter can go unnoticed"), "{connected}");
+    assert!(connected.stderr_text().contains("a frozen voter may go unnoticed"), "{connected}");
 
     members.kill(2);
     members.wait_for_log(0, 1, "peer became inactive");
@@ -92,7 +92,7 @@ fn member_that_is_out_of_reach_leads_through_diagnose_to_the_endpoint_map() {
     };
 
     // Only the metrics of the leader show that m3 is up.
-    for (leader, finding) in [("m2", "m3 is up"), ("m1", "m3 does not respond")] {
+    for (leader, finding) in [("m2", "m3 is up"), ("m1", "m3 is not responding")] {
         wait_for("the leader", || members.tool(["move-leader", leader]).run().code == 0);
         let health = failure("health --sample 0");
         let line = health.stdout_text().lines().find(|line| line.contains(finding));

@@ -38,8 +38,7 @@ fn member_that_defragments_is_not_called_frozen() {
     let member = silent_member(|stream| {
         let _ = stream.write_all(b"etcd_disk_defrag_inflight 1\n");
     });
-    let text =
-        "the member is defragmenting its database, and responds when it is done: do not restart it";
+    let text = "the member is defragmenting its database, and will respond when it is done: do not restart it";
     let get = format!("get k --endpoints {member} --command-timeout 3s");
     let get = offline_line(&get).run().expect(3);
     assert!(get.stderr_text().contains(text), "{get}");

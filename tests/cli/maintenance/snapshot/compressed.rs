@@ -143,7 +143,7 @@ fn snapshot_that_ends_within_its_checksum_is_damaged() {
     let backup = backup();
     for missing in [1, 10, 31] {
         let cut = read("snapshot check", &backup[..backup.len() - missing], "", false);
-        assert!(cut.expect(6).stdout_text().contains("within its checksum"));
+        assert!(cut.expect(6).stdout_text().contains("in the middle of its checksum"));
     }
 }
 

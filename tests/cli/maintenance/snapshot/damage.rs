@@ -156,15 +156,15 @@ fn each_command_reports_each_kind_of_damage() {
             assert!(!finished.stderr_text().contains("warning"), "{finished}");
         }
         for (file, warning) in [
-            ("crashed", "lacks 2 entries of the log"),
-            ("crashed/member", "lacks 2 entries of the log"),
-            ("member.old", "lacks 2 entries of the log"),
-            ("before.db", "54 foreign bytes before the snapshot ('Defaulted"),
-            ("after.db", "21 foreign bytes after the snapshot ('pod"),
-            ("both.db.gz", "), and 21 foreign bytes after"),
+            ("crashed", "2 entries behind the log"),
+            ("crashed/member", "2 entries behind the log"),
+            ("member.old", "2 entries behind the log"),
+            ("before.db", "54 extra bytes before the snapshot ('Defaulted"),
+            ("after.db", "21 extra bytes after the snapshot ('pod"),
+            ("both.db.gz", "), and 21 extra bytes after"),
         ] {
             let is_copy = command.starts_with("export") || command.starts_with("import");
-            let code = if is_copy && warning.starts_with("lacks") { 6 } else { intact.code };
+            let code = if is_copy && warning.ends_with("behind the log") { 6 } else { intact.code };
             assert_reports(&run(file).expect(code), warning);
         }
         for (file, reason) in [
@@ -172,7 +172,7 @@ fn each_command_reports_each_kind_of_damage() {
             ("value-before.db", "checksum"),
             ("value-after.db", "checksum"),
             ("page.db", "page"),
-            ("crlf.db", "line ends were converted"),
+            ("crlf.db", "line endings were converted"),
             ("twice.db.gz", "compressed twice"),
         ] {
             // Users and roles are on other pages than the keys.
@@ -203,7 +203,7 @@ fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
         scene.crash();
         let exported = scene.run("export keys.jsonl --from crashed -q").expect(6);
         assert!(fs::read_to_string(scene.path("keys.jsonl")).unwrap().contains("app/large"));
-        assert_reports(&exported, "lacks 2 entries of the log");
+        assert_reports(&exported, "2 entries behind the log");
         let command = exported.stderr_text().split('`').nth(1).unwrap();
         let command = command.strip_prefix("etcdtool ").unwrap();
         scene.run_with_etcd(command).expect(0);
@@ -214,7 +214,7 @@ fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
 
         std::os::unix::fs::symlink("crashed/member/snap/db", scene.path("link.db")).unwrap();
         let linked = scene.run("count --from link.db").expect(0);
-        assert_reports(&linked, "lacks 2 entries of the log");
+        assert_reports(&linked, "2 entries behind the log");
 
         // etcd 3.4 does not save its applied index after a request that changes no key.
         let etcd = scene.start("");
@@ -238,11 +238,11 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
     scene.damage_snapshot();
     for (file, checksum, damage) in [
         ("before.db", "correct", "Defaulted container"),
-        ("after.db", "correct", "21 foreign bytes after"),
-        ("value-after.db", "wrong", "21 foreign bytes after"),
+        ("after.db", "correct", "21 extra bytes after"),
+        ("value-after.db", "wrong", "21 extra bytes after"),
         ("padded.db", "missing", "checksum that does not match"),
         ("filled.db", "missing", "checksum that does not match"),
-        ("crlf.db", "missing", "line ends were converted"),
+        ("crlf.db", "missing", "line endings were converted"),
         ("twice.db.gz", "missing", "compressed twice"),
     ] {
         let checked = scene.run(&format!("snapshot check {file} -o json"));
@@ -259,21 +259,21 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
         salvaged
     };
     let intact = salvage("both.db.gz");
-    assert_reports(&intact, "foreign bytes before");
+    assert_reports(&intact, "extra bytes before");
     assert_eq!(intact.json()["checksum"], "correct");
     assert_eq!(intact.json()["lost_changes"], 0);
     let changed = salvage("value.db");
-    assert_reports(&changed, "values can be damaged");
+    assert_reports(&changed, "values may be damaged");
     assert_eq!(changed.json()["checksum"], "wrong");
     assert_eq!(changed.json()["lost_changes"], Value::Null);
-    assert_reports(&salvage("cut.db"), "ends within its checksum");
+    assert_reports(&salvage("cut.db"), "ends in the middle of its checksum");
     assert_eq!(salvage("padded.db").json()["lost_changes"], Value::Null);
     let cut = scene.run("count --from cut.db").expect(0);
-    assert_reports(&cut, "ends within its checksum");
+    assert_reports(&cut, "ends in the middle of its checksum");
     let padded = scene.run("count --from padded.db").expect(0);
-    assert_reports(&padded, "values can be damaged");
+    assert_reports(&padded, "values may be damaged");
     let forced = scene.run("snapshot restore value.db --data-dir forced --skip-hash-check -q");
-    assert_reports(&forced.expect(0), "values can be damaged");
+    assert_reports(&forced.expect(0), "values may be damaged");
     let unverified = scene.run("snapshot salvage crashed keys.jsonl --yes");
     assert_reports(&unverified.expect(0), "has no checksum");
 
@@ -333,13 +333,13 @@ fn only_member_with_an_old_database_is_recovered_with_all_keys() {
     }
     etcd.signal(Signal::TERM);
     let recover = "member recover data --in-place --yes";
-    assert_reports(&scene.run_with_etcd(recover).expect(5), "needs no recovery");
+    assert_reports(&scene.run_with_etcd(recover).expect(5), "does not need to be recovered");
 
     // The disk loses the later writes to the database.
     scene.copy("early.db", "data/member/snap/db");
     let diagnosis = offline_line("diagnose --data-dir data").in_folder(&scene.path(""));
     let diagnosis = diagnosis.env("ETCDTOOL_ENDPOINTS", &scene.url).run();
-    let (advice, _) = diagnosis.stdout_text().split_once("restores a backup").unwrap();
+    let (advice, _) = diagnosis.stdout_text().split_once("restore a backup").unwrap();
     assert!(advice.contains("member recover /"), "{diagnosis}");
     assert_reports(&scene.run_with_etcd(recover).expect(0), "the database is older");
     let _etcd = scene.start("");

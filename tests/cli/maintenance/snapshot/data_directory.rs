@@ -127,7 +127,7 @@ fn restore_refuses_to_drop_the_writes_that_only_the_log_has() {
     let plan = data.snapshot("restore", "--skip-hash-check --force --members a=http://127.0.0.1:1");
     assert!(plan.stdout_text().contains(" --skip-hash-check --force\n"), "{plan}");
     let forced = data.snapshot("restore", "--skip-hash-check --force --data-dir new").expect(0);
-    assert_eq!(forced.stderr_text().matches("lacks 2 entries").count(), 1, "{forced}");
+    assert_eq!(forced.stderr_text().matches("2 entries behind").count(), 1, "{forced}");
 }
 
 #[test]
@@ -195,7 +195,7 @@ fn log_and_database_are_compared() {
         assert_eq!(salvaged.json()["lost_changes"], Value::Null);
         let restored = behind.snapshot("restore", "--skip-hash-check --force -q").expect(0);
         for finished in [salvaged, restored] {
-            assert!(finished.stderr_text().contains("lacks 5 entries"), "{finished}");
+            assert!(finished.stderr_text().contains("5 entries behind"), "{finished}");
         }
         let etcd = behind.start();
         behind.tool("get k7 --raw").run().expect(0);
@@ -231,7 +231,7 @@ fn log_and_database_are_compared() {
         assert!(unknown.stderr_text().contains("--wal-dir"), "{unknown}");
         data.snapshot("check", "--wal-dir log").expect(0);
         let restored = data.snapshot("restore", "--skip-hash-check").expect(0);
-        assert!(restored.stderr_text().contains("can be missing"), "{restored}");
+        assert!(restored.stderr_text().contains("may be missing"), "{restored}");
     }
 }
 
@@ -256,7 +256,7 @@ fn missing_files_are_found() {
         let start = fs::read(&cut.files("wal")[0]).unwrap();
         let end = (0..3).fold(0, |end, _| end + 8 + usize::from(start[end]).next_multiple_of(8));
         first.set_len(end as u64).unwrap();
-        cut.assert_damaged("records of the log are missing");
+        cut.assert_damaged("log records are missing");
         drop(cut);
 
         // etcd removes old files in the same way.

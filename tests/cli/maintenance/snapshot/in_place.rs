@@ -99,7 +99,7 @@ fn original_data_is_named_after_a_failed_output_and_by_each_repetition() {
     for _ in 0..2 {
         let repeated = stopped.sh(RESTORE).expect(0);
         assert_eq!(older_undo_command(&repeated), undo);
-        for text in ["'To go back' only returns to it", "to go back to revision "] {
+        for text in ["'To go back' only brings back that data", "to go back to revision "] {
             assert!(repeated.stdout_text().contains(text), "{repeated}");
         }
         assert!(!repeated.stderr_text().contains("warning"), "{repeated}");
@@ -127,7 +127,7 @@ fn wrong_directories_and_backups_change_nothing() {
         ("backup.db --data-dir m1", 2, "if etcd runs with --wal-dir"),
         ("backup.db --data-dir m1 --wal-dir typo", 2, "typo does not exist"),
         ("backup.db --data-dir .", 2, "/m1: specify the directory"),
-        ("backup.db --data-dir other", 2, "no data of etcd"),
+        ("backup.db --data-dir other", 2, "no etcd data"),
         ("backup.db --data-dir m1/member", 2, "/m1, the directory"),
         ("cut.db --data-dir m1 --wal-dir log", 6, "damaged"),
     ] {
@@ -164,7 +164,7 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
     let elsewhere = run(&format!(
         "snapshot restore backup.db --in-place --data-dir m1 --name m2 --initial-cluster {list}"
     ));
-    assert!(elsewhere.expect(5).stderr_text().contains("has the member m1, not m2"));
+    assert!(elsewhere.expect(5).stderr_text().contains("belongs to member m1, not m2"));
     for (name, is_repeated) in [("m1", false), ("m1", true), ("m2", false)] {
         let restored = restore(name).expect(0);
         assert_eq!(restored.stdout_text().contains("an earlier restore"), is_repeated);
@@ -173,7 +173,7 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
     members.tool(words("put k v --wait-for-server 1m")).run().expect(0);
     members.stop(0);
     let twice = restore("m1").expect(5);
-    assert!(twice.stderr_text().contains("has already run"), "{twice}");
+    assert!(twice.stderr_text().contains("has already been used"), "{twice}");
     for (bump, is_too_low) in [(1000, false), (10, true)] {
         let line =
             format!("snapshot restore backup.db --in-place --data-dir new --bump-revision {bump}");

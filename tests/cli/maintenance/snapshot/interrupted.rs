@@ -114,7 +114,7 @@ fn interrupted_snapshot_leaves_no_file() {
     let timed = start_and_stall(&server, &folder.path("backup.db"), "--command-timeout 2s");
     let (code, _, stderr) = timed.end();
     assert_eq!(code, 3, "{stderr}");
-    let expected = ["timeout at 127.0.0.1:", ": not done within 2s"];
+    let expected = ["timeout at 127.0.0.1:", ": it did not finish within 2s"];
     assert!(expected.iter().all(|expected| stderr.contains(expected)), "{stderr}");
     assert!(folder.names().is_empty());
     let dying = start_and_stall(&server, &folder.path("backup.db"), "");

@@ -43,7 +43,7 @@ fn killed_restore_is_named_and_kept() {
         let left = volume.names();
         for flag in repetitions {
             let refused = stderr_of(program(&folder, &format!("{line} {flag}")), 2);
-            assert!(refused.contains("an unfinished restore has left"), "{refused}");
+            assert!(refused.contains("an unfinished restore left behind"), "{refused}");
             assert!(refused.contains(&left[0]) && !refused.contains("member's"), "{refused}");
             assert_eq!(volume.names(), left);
         }
@@ -64,7 +64,7 @@ fn killed_restore_beside_a_missing_directory_is_named_and_kept() {
         with_failing_sync(restore(), "signal=KILL:when=1").run().expect(137);
         let left = volume.names().remove(0);
         let noted = stderr_of(restore(), 0);
-        assert!(noted.contains("note: an unfinished restore has left"), "{noted}");
+        assert!(noted.contains("note: an unfinished restore left behind"), "{noted}");
         assert!(noted.contains(&left) && volume.path(&left).exists(), "{noted}");
     }
 }
@@ -76,7 +76,7 @@ fn unfinished_restore_does_not_hide_a_member_below() {
         std::fs::create_dir_all(folder.path(name).join("member/snap")).unwrap();
     }
     let refused = stderr_of(program(&folder, "snapshot restore backup.db --data-dir deb"), 2);
-    assert!(refused.contains("has left deb/.memberAbc123.part, which"), "{refused}");
+    assert!(refused.contains("left behind deb/.memberAbc123.part, which"), "{refused}");
     assert!(refused.contains("a member's data is in deb/default:"), "{refused}");
 }
 
@@ -103,7 +103,7 @@ fn failed_last_sync_of_a_replacement_names_the_way_back() {
     sh("touch data/member/snap/original").expect(0);
     let fault = format!("error=EIO:when={last}");
     let failed = stderr_of(with_failing_sync(restore("data", "--in-place"), &fault), 1);
-    assert!(failed.contains("has the new data"), "{failed}");
+    assert!(failed.contains("the new data is in"), "{failed}");
     assert!(failed.contains("/data/member.old; to go back"), "{failed}");
     sh(failed.split('`').nth(1).unwrap()).expect(0);
     assert!(folder.path("data/member/snap/original").exists());

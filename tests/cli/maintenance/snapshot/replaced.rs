@@ -72,13 +72,13 @@ fn sources_snapshots_and_databases_of_members_are_not_replaced() {
     let [of_backup, of_data] = [&backup, &data].map(|it| format!("export --from {}", it.display()));
     let salvage = format!("snapshot salvage {}", backup.display());
     for (line, file, reason) in [
-        (&*salvage, &backup, "the command reads it"),
-        (&of_backup, &backup, "the command reads it"),
-        (&of_data, &database, "the command reads it"),
+        (&*salvage, &backup, "this command reads from it"),
+        (&of_backup, &backup, "this command reads from it"),
+        (&of_data, &database, "this command reads from it"),
         ("export", &backup, "it is a snapshot"),
         ("auth export", &backup, "it is a snapshot"),
-        ("export", &database, "it is the database of a member"),
-        ("snapshot save", &database, "it is the database of a member"),
+        ("export", &database, "it is a member's database"),
+        ("snapshot save", &database, "it is a member's database"),
     ] {
         let refused = write(line, file, "--yes").run().expect(2);
         assert!(refused.stderr_text().contains(reason), "{refused}");

@@ -419,7 +419,7 @@ fn command_of_a_plan_makes_another_cluster_from_another_backup() {
     assert_eq!(right.stderr_text(), "");
     let wrong = member(&monday, "m2", "wrong");
     assert_ne!(wrong.json()["cluster_id"], plan["cluster_id"]);
-    assert!(wrong.stderr_text().contains("another backup"), "{wrong}");
+    assert!(wrong.stderr_text().contains("a different backup"), "{wrong}");
     // The commands of a runbook work with a later backup, if all members get it.
     let other = member(&monday, "m1", "other");
     assert_eq!(other.json()["cluster_id"], wrong.json()["cluster_id"]);

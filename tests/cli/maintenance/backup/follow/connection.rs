@@ -41,7 +41,7 @@ fn follower_continues_after_a_new_connection_that_takes_longer_than_its_interval
 fn states_up_to_a_signal_can_be_read() {
     let it = Followed::start();
     let mut follower = Running::start(it.tool("backup follow b --interval 1m --metrics-addr :0"));
-    follower.wait_for_stderr("metrics are at ");
+    follower.wait_for_stderr("serving metrics at ");
     let metrics = follower.stderr_line();
     let metrics = metrics.strip_suffix("/metrics").unwrap();
     wait_for("a snapshot", || it.newest_snapshot().is_some());

@@ -20,8 +20,12 @@ fn outage_is_bridged_and_compaction_is_a_named_gap() {
     it.next_second();
     follower.signal(Signal::KILL);
     assert_eq!(it.periods().len(), 1);
-    assert_ends(it.run("backup status b"), 0, &["the follower had an outage"]);
-    assert_ends(it.run(&format!("get k {in_outage} --backups b")), 0, &["upper bounds"]);
+    assert_ends(it.run("backup status b"), 0, &["`backup follow` had an outage"]);
+    assert_ends(
+        it.run(&format!("get k {in_outage} --backups b")),
+        0,
+        &["older than their recorded times"],
+    );
     let history = it.run("history k --backups b").expect(0);
     assert!(history.stdout_text().contains("revision 3: put k (at or before "), "{history}");
 
@@ -73,7 +77,7 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
         }
     });
     let mut follower = it.follow("");
-    follower.wait_for_stderr("as after a restore");
+    follower.wait_for_stderr("history does not match");
     assert_eq!(it.periods().len(), 2);
     assert_eq!(it.restored("k", ""), "new");
     assert_eq!(it.restored("third", &format!("--last-file {old:x}")), "");
@@ -301,5 +305,5 @@ fn newest_backup_is_read_with_a_warning_of_later_changes() {
     // The first write can still be in the snapshot.
     it.wait_until_saved(it.write("put k 1"));
     it.wait_until_saved(it.write("put k 2"));
-    assert_ends(it.run("get k --from b -q"), 0, &["this backup lacks the later changes"]);
+    assert_ends(it.run("get k --from b -q"), 0, &["has saved later changes"]);
 }

@@ -49,7 +49,8 @@ fn history_names_the_files_that_were_removed_meanwhile() {
     let (code, stdout, stderr) = it.prune_while_reading(&file, "history k --backups b");
     assert!(code == 0 && stdout.contains("last"), "{stderr}");
     assert!(
-        stderr.contains("were removed meanwhile") && stderr.contains("it was removed meanwhile"),
+        stderr.contains("were removed in the meantime")
+            && stderr.contains("it was removed in the meantime"),
         "{stderr}"
     );
 }

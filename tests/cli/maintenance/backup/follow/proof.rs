@@ -236,7 +236,7 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
         assert!(wanted.is_none_or(|it| it == revision), "{restored}");
         if let Some(at) = at.filter(|_| is_in_period) {
             assert!(known.get(&revision).is_none_or(|it| it.made.0 <= at), "{restored}");
-            let is_late = restored.stderr_text().contains("upper bounds");
+            let is_late = restored.stderr_text().contains("older than their recorded times");
             let is_latest = known.get(&(revision + 1)).is_none_or(|it| it.made.1 + 3 >= at);
             assert!(is_latest || is_late, "{restored}");
         }

@@ -102,7 +102,7 @@ fn restore_names_the_changes_that_it_leaves_out() {
     let late = format!("backup restore b {last} --at 2026-12-26T20:35:00Z");
     it.run(&late).expect(4);
     it.add_snapshot("20:30:00");
-    assert_ends(it.run("backup restore b"), 0, &["reach revision 6", &last]);
+    assert_ends(it.run("backup restore b"), 0, &["go up to revision 6", &last]);
     let restored = it.run(&format!("backup restore b {last}"));
     assert_ends(restored, 0, &["(revision 6)"]);
 }

@@ -9,7 +9,7 @@ use crate::support::{Running, Store, wait_for};
 fn follower_mends_a_broken_chain_and_shows_that_in_its_metrics() {
     let followed = Followed::start();
     let mut follower = followed.follow("--metrics-addr :0");
-    follower.wait_for_stderr("metrics are at http://");
+    follower.wait_for_stderr("serving metrics at http://");
     let address = follower.stderr_line();
     let address = address.trim_end().strip_suffix("/metrics").unwrap();
     let metric = |name: &str| {
@@ -22,7 +22,7 @@ fn follower_mends_a_broken_chain_and_shows_that_in_its_metrics() {
     assert_eq!(["restorable", "snapshots_total", "gaps_total"].map(metric), [1.0, 1.0, 0.0]);
 
     std::fs::remove_file(followed.path_of(revision)).unwrap();
-    follower.wait_for_stderr("a new snapshot follows");
+    follower.wait_for_stderr("a new snapshot will be saved");
     wait_for("a snapshot", || metric("gaps_total") == 1.0 && metric("restorable") == 1.0);
     assert_eq!(metric("snapshots_total"), 2.0);
     assert_eq!(followed.restored("k", ""), "1");

@@ -19,7 +19,7 @@ fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
     it.member.restore_raised(&it.folder.path("first.db"));
     let unnoticed = it.run(&format!("get order --at {needed} --backups b"));
     assert_ends(unnoticed, 0, &["is from before a restore"]);
-    assert_ends(it.run("backup create b --keep-last 1"), 0, &["the raft log has begun again"]);
+    assert_ends(it.run("backup create b --keep-last 1"), 0, &["the raft log has started over"]);
     let newest = it.back_up("--keep-last 1");
 
     let choice = format!("--at {needed} selects its last backup");
@@ -41,7 +41,7 @@ fn cluster_that_has_passed_all_numbers_is_noticed_by_its_keys() {
     for _ in 0..3 {
         it.write("put other 1");
     }
-    assert_ends(it.run("backup create b --keep-last 1"), 0, &["has other keys at revision 3"]);
+    assert_ends(it.run("backup create b --keep-last 1"), 0, &["keys at revision 3 differ"]);
     assert_ends(it.run("backup create b --keep-last 1"), 0, &[]);
 
     let flag = format!("--last-file {needed}");
@@ -77,7 +77,7 @@ fn name_of_a_backup_selects_that_backup() {
     it.write("put release other");
     let other = it.back_up("");
     let reverted = it.run(&format!("revert release --at {first} --backups b --force"));
-    assert_ends(reverted, 0, &["the backups are of cluster"]);
+    assert_ends(reverted, 0, &["the backups belong to cluster"]);
     assert_eq!(it.value("release"), "v1");
     assert_eq!(it.restored("release", &format!("--at {other}")), "other");
     let cluster = other.rsplit('-').next().unwrap();
@@ -134,7 +134,7 @@ fn revert_takes_back_the_writes_that_the_backups_list() {
     it.member.restart_as_other_cluster();
     while it.write("put app/order paid") < last {}
     let other = it.run(&format!("revert app/ --prefix --changes {first} --backups b"));
-    assert_ends(other, 5, &["the backups are of cluster"]);
+    assert_ends(other, 5, &["the backups belong to cluster"]);
     assert_eq!([it.value("app/order"), it.value("app/config")], ["paid", ""]);
 }
 
@@ -149,10 +149,12 @@ fn time_of_another_cluster_between_two_backups_is_named() {
     assert_ends(
         it.run(&format!("get k --at @{between} --backups b")),
         0,
-        &["another cluster can have run"],
+        &["another cluster may have been running"],
     );
     assert!(
-        !it.run(&format!("get k --at @{first} --backups b")).stderr_text().contains("can have run")
+        !it.run(&format!("get k --at @{first} --backups b"))
+            .stderr_text()
+            .contains("may have been running")
     );
 }
 
@@ -216,7 +218,7 @@ fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_timeline() {
         let needed = it.back_up(flags);
         it.member.exchange_data(&old);
         let created = it.run(&format!("backup create b --keep-last 1 {flags}"));
-        assert_ends(created, 0, &["has other keys at revision"]);
+        assert_ends(created, 0, &["cluster's keys at revision"]);
         assert_eq!(it.value(&format!("order --at {needed} --backups b")), "paid");
     }
 }

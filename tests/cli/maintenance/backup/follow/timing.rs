@@ -26,7 +26,7 @@ fn short_stall_of_the_follower_is_named() {
     follower.send(Signal::CONT);
     it.next_second();
     let read = it.run(&format!("get order --at @{second} --backups b"));
-    assert!(read.stderr_text().contains("upper bounds"), "{read}");
+    assert!(read.stderr_text().contains("older than their recorded times"), "{read}");
 }
 
 #[test]

@@ -74,7 +74,7 @@ fn name_of_an_encrypted_file_does_not_depend_on_values() {
         }
     });
     follower.send(Signal::CONT);
-    follower.wait_for_stderr("as after a restore");
+    follower.wait_for_stderr("history does not match");
     wait_for("a snapshot", || it.newest_snapshot() > before);
     let files = it.files();
     let marks = files.iter().map(|it| it.fingerprint).filter(|it| *it != 0);

@@ -209,7 +209,7 @@ fn metrics_at_another_port_are_used_with_tls() {
     let _disk = SlowDisk::of(members.pid(1), "120ms");
     let flags = format!("--metrics-url {}", metrics.join(","));
     let found = diagnose("disk-slow-with-tls", &flags, run);
-    expect_first(&found, "disk-slow m2", "a sync of its log takes");
+    expect_first(&found, "disk-slow m2", "syncing its log takes");
 }
 
 #[test]

@@ -156,7 +156,7 @@ impl Lab {
         wait_for("m1 to follow", || {
             let health = self.tool("health --sample 0 -o table").run();
             let text = health.stdout_text();
-            text.contains(" leads in term ") && !text.contains("m1 leads")
+            text.contains(" is the leader in term ") && !text.contains("m1 is the leader")
         });
         drop(fault);
         self.set_network(|_, _| Link::Good);

@@ -76,7 +76,7 @@ fn large_ranges_are_named() {
     lab.wait_for_rate(1, "etcd_network_client_grpc_sent_bytes_total", 40e6);
     let found = lab.diagnose("large-ranges");
     expect_first(&found, "large-ranges m2", "read in pages");
-    assert!(found.stdout_text().contains("add the log of m2"), "{found}");
+    assert!(found.stdout_text().contains("add m2's log"), "{found}");
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn storm_of_logins_is_named() {
     let log_ins = r#"grpc_server_started_total{grpc_method="Authenticate",grpc_service="etcdserverpb.Auth",grpc_type="unary"}"#;
     lab.wait_for_rate(1, log_ins, 6.0);
     let found = lab.diagnose_with("login-storm", "--user root:secret");
-    expect_first(&found, "login-storm m2", "log-ins per second");
+    expect_first(&found, "login-storm m2", "logins per second");
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn watcher_that_does_not_read_is_named() {
     // More than the buffers between the member and the client hold.
     lab.succeed("bench put --prefix k/ --total 2000 --value-size 20000 --yes");
     lab.wait_for_metric(1, "etcd_debugging_mvcc_slow_watcher_total", |it| it > 0.0);
-    expect_first(&lab.diagnose("slow-watcher"), "slow-watcher m2", "1 watcher is behind");
+    expect_first(&lab.diagnose("slow-watcher"), "slow-watcher m2", "1 watcher was behind");
 }
 
 #[test]
@@ -145,5 +145,5 @@ fn long_compaction_is_named() {
     lab.tool(&format!("compaction {revision}")).run().expect(0);
     let pauses = "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_sum";
     lab.wait_for_metric(0, pauses, |it| it > 0.0);
-    expect_first(&lab.diagnose("compaction"), "compaction m1", "has locked its database");
+    expect_first(&lab.diagnose("compaction"), "compaction m1", "kept its database locked");
 }

@@ -196,7 +196,7 @@ fn age_is_relative_to_the_end_of_the_log() {
 
     let old = of_log(recorded("3.7-slow").replace("\"ts\":\"2026", "\"ts\":\"2016"));
     assert_eq!(old.json()["causes"][0]["cause"], "large-ranges");
-    assert!(old.stdout_text().contains("ends on 2016-"), "{old}");
+    assert!(old.stdout_text().contains("ended on 2016-"), "{old}");
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn failed_start_counts_until_the_next_one_has_a_result() {
     let failed = recorded("3.7-wal-corrupt");
     let next = failed.lines().find(|it| it.contains("Running: ")).unwrap();
     let finished = of_log(format!("{failed}{next}"));
-    assert!(finished.stdout_text().contains("start before"), "{finished}");
+    assert!(finished.stdout_text().contains("from the previous start"), "{finished}");
     only_cause(finished, "wal-corrupt");
 }
 
@@ -216,7 +216,9 @@ fn messages_without_a_rule_are_quoted() {
     };
     let error = with("error", 1).expect(6);
     assert_eq!(error.json()["result"], "unknown");
-    for (finished, count) in [(error, "1 error"), (with("warn", 4).expect(0), "4 warnings")] {
+    for (finished, count) in
+        [(error, "1 unrecognized error"), (with("warn", 4).expect(0), "4 unrecognized warnings")]
+    {
         let subject = finished.json()["not_checked"][0]["subject"].to_string();
         assert!(subject.contains(count) && subject.contains("odd event"), "{finished}");
     }

@@ -253,7 +253,9 @@ impl Incident {
     fn carry_out(&mut self, cause: &Value) {
         let mut last_command = "";
         // etcd 3.4 does not log whether it would join, so that the steps come later, and in words.
-        let is_deferred = cause["remedy"]["now"].to_string().contains("not shown to join");
+        let is_deferred = cause["remedy"]["now"]
+            .to_string()
+            .contains("nothing shows that it is configured to join");
         assert!(!is_deferred || !self.version.at_least(&[3, 5]), "{cause}");
         let steps = &cause["remedy"][if is_deferred { "then" } else { "now" }];
         for step in steps.as_array().unwrap() {

@@ -183,7 +183,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
         let shown = found.stdout_text();
         assert!(!shown.contains("secret"), "{found}");
         assert!(shown.contains("the prefix /large/ from m1"), "{found}");
-        let has_client = shown.contains("came from 127.0.0.1:");
+        let has_client = shown.contains("came from 127.0.0.1 (");
         assert!(has_client || !version.at_least(&[3, 6]), "{found}");
 
         // The prefix is further evidence for what the cluster shows.
@@ -192,7 +192,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
         let causes = Vec::from_iter(causes.filter(|it| it["cause"] == "large-ranges"));
         assert_eq!(causes.len(), 1, "{found}");
         let not_checked = found["not_checked"].to_string();
-        assert!(!not_checked.contains("keys that are read"), "{found}");
+        assert!(!not_checked.contains("keys are being read"), "{found}");
         let evidence = causes[0]["evidence"].as_array().unwrap();
         let mut evidence = evidence.iter().map(|it| it.as_str().unwrap());
         let place = evidence.position(|it| it.contains("the prefix /large/"));

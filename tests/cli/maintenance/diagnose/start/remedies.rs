@@ -67,7 +67,7 @@ fn remedy_that_is_pasted_on_another_machine_changes_nothing() {
     let [m1, m3] = ["m1", "m3"].map(|name| it.id(name));
     let found = it.cluster_shows("--log m3.log", "wal-corrupt");
     assert_keeps_data(&found);
-    assert_has(&found, "now", "on the machine of m3");
+    assert_has(&found, "now", "on m3's machine");
     it.run("cp -a --sparse=always m3 copy");
     assert_keeps_data(&it.cluster_shows("--log m3.log --data-dir copy", "wal-corrupt"));
 
@@ -87,7 +87,7 @@ fn remedy_that_is_pasted_on_another_machine_changes_nothing() {
     assert_has(&found, "now", &format!("member replace {m3} "));
 
     it.members.stop(0);
-    it.assert_refused(&m3, "m1 --force", &format!("belongs to the member {m1}"));
+    it.assert_refused(&m3, "m1 --force", &format!("belongs to member {m1}"));
     it.assert_refused(&m3, "m3 --force --command-timeout 2s", "quorum");
 }
 
@@ -105,13 +105,13 @@ fn data_is_kept_if_the_others_were_restored_with_the_same_ids() {
     it.restore_others();
     assert_eq!(it.id("m3"), m3);
     assert_keeps_data(&it.cluster_shows("--data-dir m3", "data-of-other-history"));
-    it.assert_refused(&m3, "m3", "and the cluster only");
+    it.assert_refused(&m3, "m3", "but the cluster is only at");
 
     // The cluster overtakes m3 in both revision and log index.
     it.repeat("etcdtool bench put --total 100 --clients 1 --yes");
-    it.assert_refused(&m3, "m3", "as after a restore");
+    it.assert_refused(&m3, "m3", "can happen after a restore");
     it.run("for n in $(seq 20); do etcdtool del nothing; done");
-    it.assert_refused(&m3, "m3", "lacks its last write of the key /app/35");
+    it.assert_refused(&m3, "m3", "is missing the member's last write to key /app/35");
     it.run("etcdtool compaction 100 --physical");
     it.assert_refused(&m3, "m3", "/app/35 was undone");
 
@@ -133,7 +133,7 @@ fn member_that_would_found_a_cluster_gets_other_flags_first() {
     it.fail(&[&alone]);
     let found = it.all_show("wal-corrupt");
     assert_keeps_data(&found);
-    assert_has(&found, "now", "would found an empty cluster");
+    assert_has(&found, "now", "would make it bootstrap a new, empty cluster");
     assert_has(&found, "now", EXISTING);
     it.fail(&[&alone, EXISTING]);
     it.carry_out(&it.all_show("wal-corrupt"));
@@ -191,7 +191,7 @@ fn slow_start_is_not_restarted() {
     });
     let sources = ["--log", &log, "--data-dir", &data];
     let found = only_cause(diagnose(sources).run(), "slow-start");
-    assert_has(&found, "now", "wait while the process of m1 runs");
+    assert_has(&found, "now", "keep waiting as long as m1's process");
     drop(database);
     let read = members.tool(["get", "k", "--wait-for-server", "100s"]);
     read.run().expect(0);
@@ -214,5 +214,5 @@ fn pages_of_a_list_count_once() {
     let of_lists = |count| diagnose(["--log", "-"]).stdin(list.concat().repeat(count)).run();
     assert_no_cause(&of_lists(2));
     let found = only_cause(of_lists(3), "large-ranges");
-    assert_has(&found, "now", "API server, leave that running");
+    assert_has(&found, "now", "API server, leave it running");
 }

@@ -48,7 +48,7 @@ fn start_without_the_earlier_data_is_named() {
         assert_first_cause(&members, "empty-start");
         members.stop(0);
         start(&mut members, &version, &[]);
-        assert_is_open_question(&members, "has started without its data");
+        assert_is_open_question(&members, "started without its data");
     }
 }
 
@@ -62,7 +62,7 @@ fn forced_new_cluster_is_named() {
         assert_first_cause(&members, "forced-new-cluster");
         members.stop(0);
         start(&mut members, &version, &[]);
-        assert_is_open_question(&members, "has started with --force-new-cluster");
+        assert_is_open_question(&members, "started with --force-new-cluster");
 
         // k3s starts etcd with that flag on a copy of its data.
         let log = fs::read_to_string(members.log(0)).unwrap();

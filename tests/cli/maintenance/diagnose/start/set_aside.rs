@@ -121,12 +121,12 @@ fn each_write_of_the_files_is_compared_with_the_cluster() {
         ));
         it.members.client_urls[1] = it.members.client_urls[0].clone();
         copy(it, "deletion");
-        verdict(it, "put", 5, "lacks its last write of the key order");
+        verdict(it, "put", 5, "is missing the member's last write to key order");
         // The log does not show whether a deletion has made a revision, so the revision of the put
         // is not exact.
-        verdict(it, "put-log", 0, "seems to lack its last write of the key order");
+        verdict(it, "put-log", 0, "seems to be missing the member's last write to key order");
         for directory in ["deletion", "deletion-log"] {
-            verdict(it, directory, 5, "lacks its deletion of the key /app/5");
+            verdict(it, directory, 5, "is missing the member's deletion of key /app/5");
         }
 
         // A compaction hides whether the cluster has had the overwritten values.

@@ -54,9 +54,9 @@ fn cut_last_record_gets_a_newer_etcd_before_a_backup() {
 #[ignore = "slow, plain: takes several seconds"]
 fn log_that_is_full_of_refused_tokens_or_slow_requests_is_unknown() {
     for (message, name) in [
-        (r#""invalid auth token","token":"hidden.7""#, "refused auth"),
-        (r#""invalid auth token: hidden.7""#, "refused auth"),
-        (r#""failed to parse a JWT token","token":"hidden""#, "refused auth"),
+        (r#""invalid auth token","token":"hidden.7""#, "rejected auth"),
+        (r#""invalid auth token: hidden.7""#, "rejected auth"),
+        (r#""failed to parse a JWT token","token":"hidden""#, "rejected auth"),
         (
             r#""apply request took too long","took":"2s","request":"key:\"hidden\"","error":"context canceled""#,
             "slow requests",

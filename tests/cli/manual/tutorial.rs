@@ -21,8 +21,8 @@ fn run_in_playground(steps: &[Step]) {
     run_steps(steps, |script| {
         let script = format!("etcdtool move-leader m1\n{script}");
         let script = script.replace(STOP, &format!("{STOP}; {STOPPED}"));
-        // A person ends the watch after its two events.
-        let script = script.replace("# until Ctrl-C", "--timeout 2s");
+        // A person ends the watch after its event.
+        let script = script.replace("# Watch, until Ctrl-C", "--timeout 2s");
         shell(folder.path(), &start).env("SCRIPT", script)
     });
 }
@@ -36,9 +36,5 @@ fn tutorial_prints_the_documented_output() {
 #[test]
 #[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn readme_prints_the_documented_output() {
-    let readme = file("README.md");
-    // The first example stops a member, so the others get a new playground, as the README says.
-    let (first_screen, rest) = readme.split_once("\n## Everyday use\n").unwrap();
-    run_in_playground(&steps(first_screen));
-    run_in_playground(&steps(rest));
+    run_in_playground(&steps(&file("README.md")));
 }

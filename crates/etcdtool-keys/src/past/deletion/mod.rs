@@ -216,7 +216,8 @@ fn possible_earlier_parts<'a>(earlier: &'a [Deleted], parts: &[Deleted]) -> Vec<
     };
     for part in earlier.iter().rev().filter(|part| part.is_marked()) {
         let next = possible.last().map_or(first.revision, |next| next.revision);
-        if next - part.revision > MAX_MARKED_GAP || parts.iter().any(|own| own.overlaps(part)) {
+        let overlaps = parts.iter().chain(possible.iter().copied()).any(|own| own.overlaps(part));
+        if next - part.revision > MAX_MARKED_GAP || overlaps {
             break;
         }
         if part.is_beginning() && !first.is_below(part) {
@@ -564,6 +565,7 @@ mod tests {
             (["m", "zy", "xw", "ba"], (1600, true)),
             // Another command has deleted the same range before.
             (["m", "yzxwvuts", "hgfedcba", "cb"], (1600, true)),
+            (["m", "yzxwvuts", "vu", "ba"], (1600, true)),
             // The beginning is below the last keys, so it belongs to another command.
             (["m", "jkihgfed", "cba", "zy"], (1600, true)),
         ] {

@@ -1,5 +1,5 @@
 # A workflow for .github/workflows/: shows the plan for config/ and prod/ in a pull request, and deploys it after the merge.
-# It needs the variables and secrets of github-actions.yml. Set the directories, the prefix and the limit below.
+# It needs the variables and secrets of github-actions.yml. Set the directories, the prefix, --documents and the limit below.
 #
 # A pull request can read the secrets that its job gets. So give the environment `plan` the certificate of a user who may only read
 # the prefix, and limit the environment `production` to the branch main. Its user also needs to read and write the prefix deploy/.
@@ -56,7 +56,7 @@ jobs:
           echo "$CA_PEM" > "$ETCDTOOL_CACERT"
           echo "$CERT_PEM" > "$ETCDTOOL_CERT"
           echo "$KEY_PEM" > "$ETCDTOOL_KEY"
-          set -- config/ prod/ --prefix app/ --prune --max-deletes 10
+          set -- config/ prod/ --prefix app/ --documents expand --prune --max-deletes 10
           if [ "$GITHUB_EVENT_NAME" = push ]; then
             # The lock orders the jobs by their arrival, so a slow job could deploy an older commit over a newer one.
             # shellcheck disable=SC2016  # lock sets ETCD_LOCK_KEY for its command

@@ -144,7 +144,7 @@ fn deploy_job_plans_in_a_pull_request_and_writes_after_the_merge() {
     let job = github_job("github-deploy.yml", "apply", &cluster, &release(folder.path()));
     for name in ["config", "prod"] {
         fs::create_dir(folder.path().join(name)).unwrap();
-        fs::write(folder.path().join(name).join("port"), name).unwrap();
+        fs::write(folder.path().join(name).join("cart.yaml"), format!("port: {name}")).unwrap();
     }
     // The repository is its own remote, and its branch has one commit after the first.
     let script = "git init -q -b main && git remote add origin . && for text in old new; do
@@ -161,12 +161,12 @@ fn deploy_job_plans_in_a_pull_request_and_writes_after_the_merge() {
     // A failed lookup must not look like a skipped deploy.
     assert_ne!(start("push", new, "missing").code, 0);
     for (event, commit, printed, code) in [
-        ("pull_request", new, "+ app/port", 4),
+        ("pull_request", new, "+ app/cart/port", 4),
         ("push", old, "skipping", 4),
-        ("push", new, "+ app/port", 0),
+        ("push", new, "+ app/cart/port", 0),
     ] {
         let done = start(event, commit, "main").expect(0);
         assert!(done.stdout_text().starts_with(printed), "{done}");
-        run(&cluster, "get app/port --exit-code").expect(code);
+        run(&cluster, "get app/cart/port --exit-code").expect(code);
     }
 }

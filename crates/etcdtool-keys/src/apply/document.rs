@@ -112,7 +112,7 @@ fn open_unless_blank<'a>(
         && let Some(problem) = blankness(&String::from_utf8_lossy(&start))
     {
         return Err(Error::failed(format!("{name} {problem}")).hint(
-            "check the program that wrote it; for a document without keys, write {} or a comment",
+            "check the program that wrote it; for a document without keys, write a comment, or {} in JSON",
         ));
     }
     Ok(text)

@@ -111,8 +111,16 @@ impl<'a> Merged<'a> {
                     }
                 }
                 Shape::Map | Shape::Items => {
-                    if self.values.get(name).is_some_and(|it| matches!(it.origin, Origin::Tree(_)))
-                    {
+                    let is_value = self
+                        .values
+                        .get(name)
+                        .is_some_and(|it| matches!(it.origin, Origin::Tree(_)));
+                    if is_value && *shape == Shape::Items && self.is_list(folder) {
+                        let (file, name) = (&document.name, printable(name));
+                        return Err(Error::failed(format!("line {line} of {file} changes single items of '{name}', but --lists json stores that list as one value"))
+                            .hint("write the whole list in the overlay"));
+                    }
+                    if is_value {
                         self.remove(name);
                     }
                     if *shape == Shape::Map && self.is_list(folder) {
@@ -128,6 +136,10 @@ impl<'a> Merged<'a> {
             }
         }
         Ok(())
+    }
+
+    pub(super) fn has_keys_under(&self, folder: &[u8]) -> bool {
+        under(folder, &self.values).next().is_some()
     }
 
     fn is_list(&self, folder: &[u8]) -> bool {
@@ -207,7 +219,7 @@ impl<'a> Merged<'a> {
             part.shape != Shape::List
                 && !part.is_top
                 && !self.values.contains_key(folder.trim_suffix(b"/"))
-                && under(folder, &self.values).next().is_none()
+                && !self.has_keys_under(folder)
                 && under(folder, &self.containers).nth(1).is_none()
         })
     }

@@ -286,8 +286,7 @@ impl<'a> Planner<'a> {
 
     fn broken_json(&self) -> Option<Refusal> {
         let danger = format!("the plan replaces JSON with invalid JSON in {}", self.broken_json);
-        let remedy =
-            "check the syntax of the new value, and look for an empty file or a merge conflict";
+        let remedy = "check the syntax of the new value, and look for an empty file, a merge conflict or a byte order mark";
         (self.broken_json.count > 0).then(|| Refusal::new(danger, remedy))
     }
 

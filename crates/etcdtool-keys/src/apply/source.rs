@@ -1,6 +1,6 @@
 //! A directory or a file, read into memory.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::io::BufReader;
 use std::path::Path;
 
@@ -23,6 +23,8 @@ pub struct Source {
     pub(super) directory: Option<Directory>,
     pub(super) layout: Layout,
     pub documents: Vec<Document>,
+    /// For each ignored document that exists, the common beginning of its keys.
+    pub(super) ignored_documents: HashSet<Vec<u8>>,
 }
 
 impl Source {
@@ -58,6 +60,8 @@ impl Source {
             }
         }
 
+        let ignored = directory.ignored.iter().filter(|path| layout.document(path).is_some());
+        let ignored_documents = ignored.map(|path| layout.beginning(path)).collect();
         let mut documents = Vec::new();
         for file in &mut directory.records {
             let Some((_, format)) = layout.document(&file.key) else {
@@ -77,9 +81,16 @@ impl Source {
             });
         }
 
-        let source = Self { directory: Some(directory), layout, documents };
+        let source = Self { directory: Some(directory), layout, documents, ignored_documents };
         source.check_unique(path)?;
         Ok(source)
+    }
+
+    /// Whether an ignored file exists here that would give the same keys as a file at `path`.
+    pub(super) fn has_ignored(&self, path: &[u8]) -> bool {
+        let is_document = self.layout.document(path).is_some();
+        self.directory.as_ref().is_some_and(|directory| directory.has_ignored(path))
+            || (is_document && self.ignored_documents.contains(&self.layout.beginning(path)))
     }
 
     /// The files that are single keys.

@@ -43,6 +43,8 @@ impl JsonValue {
                 event => only = Some(Self::read_rest(event, line, &mut *document, format)?),
             }
         }
+        // TOML parses a text with only comments as an empty table.
+        only.take_if(|value| format == RecordFormat::Toml && *value == Self::Map(IndexMap::new()));
         Ok(only)
     }
 

@@ -60,6 +60,7 @@ fn json_gives_one_merged_key_for_each_document() {
         ("prod/route.toml", "host = 'h'\n"),
         ("last/route.json", r#"{"plugins": {"cors": null, "absent": null}}"#),
         ("none/route.yaml", "# no changes\n"),
+        ("none/other.toml", "# no changes\n"),
         ("raw/route", "{}"),
         ("ambiguous/route.yaml", "a: 1\nmode: off\n"),
     ]);
@@ -109,6 +110,22 @@ fn ignored_or_excluded_document_protects_its_keys() {
         "apply config --prefix protect/ --documents expand --prune --exclude protect/locked/";
     checkout.run(line).expect(0);
     assert_eq!(state("protect/"), format!("cart/port 80 {} 1", kept.join(" 1 ")));
+}
+
+#[test]
+fn pruning_follows_the_documents_into_lists_and_unusual_names() {
+    put_all("unusual/", &["Vault/a", "cart/users/0/password"]);
+    put_all("unusual/", &["cart/routes//old", "cart/users/0/name", "cart/users/1/password"]);
+    let checkout = checkout(&[
+        ("config/.etcdignore", "password\nVault.YAML\n"),
+        ("config/Vault.YAML", "a: 2\n"),
+        ("config/cart.yaml", "users: [{name: a}]\n"),
+        ("prod/cart.yaml", "users: {0: {name: b}}\n"),
+    ]);
+    checkout.run("apply config --prefix unusual/ --documents expand --prune").expect(0);
+    assert_eq!(state("unusual/"), "Vault/a 1 cart/users/0/name a cart/users/0/password 1");
+    let line = "config prod --prefix unusual/ --documents expand --lists json --prune";
+    assert_refused(&checkout, line, 1, &["prod/cart.yaml", "cart/users"]);
 }
 
 #[test]

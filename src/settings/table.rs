@@ -99,7 +99,7 @@ mod rows {
     use super::*;
 
     pub const CONFIG: &Setting = &setting("config", Path, "", OURS_NO_FILE, "Config file");
-    pub const CONTEXT: &Setting = &setting("context", Text("NAME"), "", OURS_NO_FILE, "Context from the config file; use --context '' for no context\nThe current context is the default.");
+    pub const CONTEXT: &Setting = &setting("context", Text("NAME"), "", OURS_NO_FILE, "Context from the config file; pass '' to this flag for none\nThe current context is the default.");
     pub const ENDPOINTS: &Setting = &setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas");
     pub const VIA: &Setting = &setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// does not need --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT.");
     pub const DISCOVERY_SRV: &Setting = &setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records list the endpoints\nOn Windows, you must also specify the DNS server.");

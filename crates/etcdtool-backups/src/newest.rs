@@ -111,7 +111,7 @@ pub fn newest_backup(
 
     if let Some(before) = chosen.before_restore {
         reporter.warn_always(&format!(
-            "the cluster was restored or started empty before this backup; the last backup before that is {}",
+            "this backup was taken after the cluster was restored or started empty; the last backup of the old data is {}",
             location.address_of(&before.to_string())
         ));
     }

@@ -269,7 +269,11 @@ impl Output for WatchOutput {
 
 fn describe_gap(gap: Gap) -> String {
     let missing = format!("revisions {} to {} are missing", gap.from_revision, gap.to_revision);
-    if gap.deletes_known { missing } else { missing + ", but deleted keys are not known" }
+    if gap.deletes_known {
+        missing
+    } else {
+        missing + ", and keys deleted in that gap cannot be reported"
+    }
 }
 
 fn tone(event: &Event) -> Tone {

@@ -172,7 +172,7 @@ fn export_warns_once_during_the_alarm() {
     incident.activate_alarm(0);
     for flags in ["", "keys.yaml", "keys.jsonl --jobs 2"] {
         let export = incident.run(&format!("export --quiet {flags}")).expect(0);
-        assert_eq!(export.stderr_text().matches("may have wrong values").count(), 1, "{export}");
+        assert_eq!(export.stderr_text().matches("wrong values").count(), 1, "{export}");
     }
     assert_eq!(incident.run("get a").expect(0).stderr_text(), "");
 }

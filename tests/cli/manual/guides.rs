@@ -143,7 +143,7 @@ fn expired_certificate_is_renewed_without_a_restart() {
     let renew = scripts(&text);
     cluster.carry_out(&renew[..2]);
     let is_expired = || {
-        let message = "the server's certificate has expired on";
+        let message = "the server's certificate expired on";
         assert!(text.contains(message));
         let get = cluster.sh("etcdtool get shop/currency").run();
         get.stderr_text().contains(message)

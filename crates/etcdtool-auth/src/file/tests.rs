@@ -26,7 +26,7 @@ fn mistakes_have_their_line_and_show_no_secret() {
         ("{}".to_owned(), "neither roles nor users"),
         ("s3cr3t".to_owned(), "line 1: the file must be a map"),
         (format!("{SHOP}---\n{SHOP}"), "line 12: a second document"),
-        (format!("{SHOP}  alice: {{}}"), "line 11: duplicate name: line 8"),
+        (format!("{SHOP}  alice: {{}}"), "line 11: duplicate name (first seen on line 8"),
         (format!("{SHOP}user: {{}}"), "line 11: unknown field 'user'"),
         ("{\"users\": {\n\"a\": {},\n\"a\": {}}}".to_owned(), "line 3: duplicate name"),
         ("[".repeat(500), "nested more than"),

@@ -40,7 +40,7 @@ const SUPPORTED: [ObjectIdentifier; 10] = [
 pub(super) struct Unfit {
     pub(super) subject: String,
     /// What is wrong with the issuer, as a phrase for the error message, such as
-    /// `has expired on 2020-01-01`.
+    /// `expired on 2020-01-01`.
     pub(super) fault: String,
 }
 

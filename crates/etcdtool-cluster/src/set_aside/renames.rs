@@ -188,7 +188,7 @@ mod tests {
         let (error, names) = fail(&[SyncFails, SyncFails]);
         assert_eq!(
             error.message(),
-            "cannot sync the rename of member: disk error; member was moved back, but may be member.old after a crash"
+            "cannot sync the rename of member: disk error; member was moved back, but may be at member.old after a crash"
         );
         assert_eq!(names, ["member", "wal"]);
     }
@@ -197,13 +197,13 @@ mod tests {
     fn failed_rollback_names_the_directories_that_stay_aside() {
         let refused = RenameFails(ErrorKind::ReadOnlyFilesystem);
         let (error, names) = fail(&[Succeeds, refused, refused]);
-        assert_eq!(error.message(), "cannot rename wal: refused; member is now member.old");
+        assert_eq!(error.message(), "cannot rename wal: refused; member is now at member.old");
         assert_eq!(names, ["member.old", "wal"]);
 
         let (error, names) = fail(&[Succeeds, SyncFails, refused]);
         assert_eq!(
             error.message(),
-            "cannot sync the rename of wal: disk error; wal is now wal.old; member is now member.old"
+            "cannot sync the rename of wal: disk error; wal is now wal.old; member is now at member.old"
         );
         assert_eq!(names, ["member.old", "wal.old"]);
     }

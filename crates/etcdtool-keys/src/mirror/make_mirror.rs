@@ -129,7 +129,7 @@ impl MakeMirror<'_> {
 
         let next = (self.stats.get().revision + 1).max(self.options.from_revision.unwrap_or(0));
         error.add_hint(format!(
-            "to continue, run the same command with --rev {next}, unless the source has been restored or recreated or the destination has lost data"
+            "unless the source has been restored or recreated, or the destination has lost data, you can continue by running the same command with --rev {next}"
         ))
     }
 

@@ -350,7 +350,7 @@ impl Access<'_> {
             return Ok(());
         };
         let remedy = format!(
-            "use this cluster's backups, or add --cluster-id {own:x} if it was restored from that cluster"
+            "use this cluster's backups, or add --cluster-id {own:x} if this cluster was restored from cluster {own:x}"
         );
         Refusal::new(other.message(), remedy).unless_forced(guard.is_forced, reporter)
     }

@@ -206,7 +206,7 @@ async fn confirm_merge(
     let changed = edit.change(signals).await?;
     if changed.as_ref() != Some(&merged) {
         cx.reporter().warn_always(
-            "the editor has changed the merged text again: if it is a script, its change may be applied twice",
+            "the editor changed the text again after the merge: if your editor is a script, its edit may be applied twice",
         );
     }
     Ok(changed)

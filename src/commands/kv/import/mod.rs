@@ -124,9 +124,9 @@ pub struct ImportArgs {
     /// while authentication is on. Only an export or a snapshot removes the lease of an existing
     /// key.
     ///
-    /// drop writes keys without a lease. keep attaches the lease with the same ID, which
-    /// --lease-ttl creates if it is missing. new creates a lease with --lease-ttl for each lease in
-    /// the file. Leases are not renewed.
+    /// With `drop`, keys get no lease. With `keep`, they get the lease with the same ID, which
+    /// --lease-ttl creates if it is missing. With `new`, each lease in the file is replaced by a new
+    /// one with --lease-ttl. Leases are not renewed.
     #[arg(long, value_name = "WHAT", value_enum)]
     leases: Option<LeaseChoice>,
     /// TTL of new leases

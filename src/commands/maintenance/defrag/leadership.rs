@@ -21,8 +21,10 @@ pub(in crate::commands) struct HandoverOptions {
     ///
     /// A handover can drop the writes in flight, and restarts the TTL of every lease. So by default
     /// the leadership moves only if the leader would be blocked for over a second, and some lease
-    /// has a TTL of at most ten times that pause. Also by default, it does not move during a
-    /// CORRUPT alarm, and a failed handover is only a warning.
+    /// has a TTL of at most ten times that pause.
+    ///
+    /// Without this flag, the leadership never moves during a CORRUPT alarm, and a failed handover
+    /// is only a warning.
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
         default_missing_value = "true", value_parser = boolean::switch)]
     move_leader: Option<bool>,

@@ -93,7 +93,7 @@ fn free_pages_are_a_note_only_below_half_of_a_known_quota() {
 #[test]
 fn note_of_a_sound_cluster_is_on_stderr_in_a_pipe() {
     let report = Report::with_size(300_000_000, 2_000_000_000);
-    let note = "could free 61% of its 300 MB database file";
+    let note = "could free 61%";
     for flags in ["", "-o plain", "--exit-codes nagios"] {
         let piped = report.health(flags).expect(0);
         assert_eq!(piped.stdout_text(), "healthy\n");

@@ -255,8 +255,8 @@ fn clock_that_is_set_back_shows_in_the_names() {
     assert_eq!(follower.ask(399, 2), "400001 2..2", "a small step is no jump");
     assert_eq!(
         follower.ask(110, 2),
-        "400002 2..2; 110000 2..2; the clock shows 1970-01-01T00:01:50Z, but changes up to 1970-01-01T00:06:40Z are saved: \
-         --at is uncertain between these times; check the clock; snapshot 3; 110001 2..2"
+        "400002 2..2; 110000 2..2; the clock shows 1970-01-01T00:01:50Z, but changes have already been saved up to 1970-01-01T00:06:40Z: \
+         --at is unreliable between these times; check the clock; snapshot 3; 110001 2..2"
     );
 }
 

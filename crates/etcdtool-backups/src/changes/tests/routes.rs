@@ -52,8 +52,8 @@ fn time_that_has_occurred_twice_is_named_with_the_other_state() {
     assert_eq!(
         location.route(Some(115)).warnings,
         [
-            "the clock of `backup follow` was set back from 1970-01-01T00:06:40Z to 1970-01-01T00:01:50Z, so this time can mean two states: \
-          this is the second one; --last-file 0000000000000002 gives the other one"
+            "the clock of `backup follow` was set back from 1970-01-01T00:06:40Z to 1970-01-01T00:01:50Z, so this time matches two states: \
+          using the second one; --last-file 0000000000000002 selects the other one"
         ]
     );
 }

@@ -250,7 +250,7 @@ mod tests {
         }
         let keys = written(&revisions, &events("- b")).unwrap();
         keys.check(1, None).unwrap();
-        assert_fails(keys.check(2, None), Kind::Failed, "revision 2 is compacted");
+        assert_fails(keys.check(2, None), Kind::Failed, "before revision 2");
     }
 
     #[test]

@@ -124,7 +124,8 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
     if range.is_single() {
         return Ok(());
     }
-    let error = Error::usage("--prefix needs the state to restore: --rev, --at or --from");
+    let error =
+        Error::usage("with --prefix, specify which state to restore: use --rev, --at or --from");
     Err(error.hint(history_hint()))
 }
 

@@ -78,7 +78,7 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
             Kind::ConditionNotMet,
             format!("nothing was restored: the last deletion may have begun before {step} {last}"),
             format!(
-                "if it began at {step} {earliest}, use {flag} {}; if it was only {step} {last}, use {flag} {}; --dry-run shows which keys would be restored",
+                "if it began at {step} {earliest}, use {flag} {} to restore its keys; if it was only {step} {last}, use {flag} {} instead; --dry-run lists the keys",
                 earliest - 1,
                 last - 1
             ),

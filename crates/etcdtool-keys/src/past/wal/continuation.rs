@@ -250,7 +250,7 @@ impl WriteAheadLog {
             }
             Err(error) if snapshot.file().is_ok_and(|it| it.is_in_use()) => {
                 Comparison::Incomplete(format!(
-                    "{}; pass a new snapshot with --wal, and the write-ahead log with --wal-dir",
+                    "{}; pass a new snapshot to --wal instead of the data directory, and the write-ahead log's directory to --wal-dir",
                     error.message()
                 ))
             }

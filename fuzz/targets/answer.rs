@@ -17,7 +17,7 @@ use etcdtool::internal::output::Id;
 use etcdtool_client::Error;
 use etcdtool_client::auth::AuthStatusResponse;
 use etcdtool_client::base::error::Kind;
-use etcdtool_cluster::comparison::{Hashes, HashVerdict};
+use etcdtool_cluster::comparison::{HashVerdict, Hashes};
 use etcdtool_cluster::naming::Names;
 use prost::Message;
 

@@ -4,6 +4,8 @@ use aes::{Aes128, Aes192, Aes256};
 use aes_gcm::AesGcm;
 use aes_gcm::aead::consts::U12;
 use aes_gcm::aead::{Aead, AeadCore, Payload};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use cbc::cipher::block_padding::Pkcs7;
 use cbc::cipher::{BlockCipherDecrypt, BlockCipherEncrypt, BlockModeDecrypt, BlockModeEncrypt};
 use cbc::cipher::{KeyInit, KeyIvInit, StreamCipher};
@@ -100,7 +102,7 @@ impl Key {
         let secret = secret.ok_or_else(|| format!("the key {name} has no secret"))?;
         // Strip the line breaks of a YAML block scalar, because Go's decoder skips them too.
         let secret = secret.replace(['\r', '\n'], "");
-        let secret = base64_simd::STANDARD.decode_to_vec(secret);
+        let secret = STANDARD.decode(secret);
         let secret =
             secret.map_err(|_| format!("the secret of the key {name} is not valid base64"))?;
         let is_valid = match provider {
@@ -263,7 +265,7 @@ mod tests {
         let of_aes = ["aescbc", "aesgcm"].map(|name| [16, 24, 32].map(|length| (name, length)));
         for (provider, length) in [of_aes.as_flattened(), &[("secretbox", 32)]].concat() {
             let [new, used] = [("new", 6), ("used", 7)].map(|(name, byte)| {
-                let secret = base64_simd::STANDARD.encode_to_string(vec![byte; length]);
+                let secret = STANDARD.encode(vec![byte; length]);
                 json!({"name": name, "secret": secret})
             });
             let resources = json!([{"providers": [{provider: {"keys": [new, used]}}]}]);
@@ -289,7 +291,7 @@ mod tests {
             let payload = Payload { msg: b"{}", aad: b"/a" };
             let cipher = AesGcm::<C, U12>::new_from_slice(&secret).unwrap();
             let data = cipher.encrypt(&[1; 12].into(), payload).unwrap();
-            let secret = base64_simd::STANDARD.encode_to_string(secret);
+            let secret = STANDARD.encode(secret);
             let keys = json!({"keys": [{"name": "k", "secret": secret}]});
             let resources = json!([{"providers": [{"aesgcm": keys}]}]);
             let config = json!({"kind": "EncryptionConfiguration", "resources": resources});

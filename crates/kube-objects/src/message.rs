@@ -1,5 +1,7 @@
 //! Protobuf messages as the JSON that Go's `encoding/json` writes for the same object.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
 use time::OffsetDateTime;
 
@@ -115,7 +117,7 @@ impl Decoder {
             ValueType::Boolean => (wire.integer()? != 0).into(),
             ValueType::Integer => wire.integer()?.into(),
             ValueType::Float => float(wire.float()?),
-            ValueType::Bytes => base64_simd::STANDARD.encode_to_string(wire.bytes()?).into(),
+            ValueType::Bytes => STANDARD.encode(wire.bytes()?).into(),
             ValueType::Time => time(wire.bytes()?, false)?,
             ValueType::MicroTime => time(wire.bytes()?, true)?,
             ValueType::Duration => duration::format(integer_field(wire.bytes()?, 1)?).into(),

@@ -1,6 +1,8 @@
 //! Checks an object against the table of types, as the API server does when it reads the object.
 //! This matters because the server accepts JSON for every kind, and people write JSON by hand.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
 use crate::Error;
@@ -98,7 +100,7 @@ pub(crate) fn check(value: &Value, expected: &ValueType) -> Result<(), Error> {
 
 fn is_base64(text: &str) -> bool {
     let digits = text.replace(['\r', '\n'], "");
-    base64_simd::STANDARD.check(digits.as_bytes()).is_ok()
+    STANDARD.decode(digits).is_ok()
 }
 
 fn require(is_valid: bool, error: Error) -> Result<(), Error> {

@@ -2,26 +2,36 @@
 //! them.
 
 use std::io::{self, Write};
+use std::sync::LazyLock;
 
-use base64_simd::{AsOut as _, STANDARD};
+use base64::Engine as _;
+use base64::engine::{self, general_purpose};
 
 /// Bytes per chunk: a multiple of three, so that no padding is needed. Kept small, because the
 /// buffer is zeroed for each value.
 const CHUNK_SIZE: usize = 384;
 
+cfg_select! {
+    any(target_arch = "x86_64", all(target_arch = "aarch64", target_feature = "neon")) => {
+        static ENGINE: LazyLock<engine::Simd> =
+            LazyLock::new(|| engine::Simd::standard(general_purpose::PAD));
+    }
+    _ => {
+        static ENGINE: LazyLock<engine::GeneralPurpose> =
+            LazyLock::new(|| general_purpose::STANDARD);
+    }
+}
+
 pub(super) fn write<W: Write + ?Sized>(out: &mut W, bytes: &[u8]) -> io::Result<()> {
     let mut buffer = [0; CHUNK_SIZE / 3 * 4];
     bytes.chunks(CHUNK_SIZE).try_for_each(|chunk| {
-        let encoded = STANDARD.encode(chunk, buffer.as_mut_slice().as_out());
-        out.write_all(encoded)
+        let length = ENGINE.encode_slice(chunk, &mut buffer).map_err(io::Error::other)?;
+        out.write_all(&buffer[..length])
     })
 }
 
 #[cfg(test)]
 mod tests {
-    use base64::Engine as _;
-    use base64::engine::general_purpose;
-
     use super::*;
 
     #[test]

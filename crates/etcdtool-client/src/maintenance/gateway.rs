@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, HOST};
 use http::{HeaderValue, Request, StatusCode};
@@ -50,7 +52,7 @@ impl Connection {
                 }
             }
         };
-        let key = base64_simd::STANDARD.encode_to_string(HEALTH_KEY);
+        let key = STANDARD.encode(HEALTH_KEY);
         let body = json!({"key": key, "serializable": true, "count_only": true});
         match self.post("/v3/kv/range", &body, token.as_ref()).await {
             Ok(_) => Ok("POST /v3/kv/range over HTTP/1.1".to_owned()),

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use etcd_client::{Compare, CompareOp, PutOptions, Txn, TxnOp};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::kv::{KeyValue, Pair};
@@ -44,7 +46,7 @@ impl Writer<'_> {
             let line = json!({
                 "key": String::from_utf8_lossy(&old.key),
                 "mod_revision": old.mod_revision,
-                "old_object_base64": base64_simd::STANDARD.encode_to_string(&old.value),
+                "old_object_base64": STANDARD.encode(&old.value),
             });
             draft.write(format!("{line}\n").as_bytes())?;
         }

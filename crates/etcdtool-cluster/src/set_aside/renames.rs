@@ -203,7 +203,7 @@ mod tests {
         let (error, names) = fail(&[Succeeds, SyncFails, refused]);
         assert_eq!(
             error.message(),
-            "cannot sync the rename of wal: disk error; wal is now wal.old; member is now at member.old"
+            "cannot sync the rename of wal: disk error; wal is now at wal.old; member is now at member.old"
         );
         assert_eq!(names, ["member.old", "wal.old"]);
     }

@@ -93,25 +93,18 @@ impl<'a> Desired<'a> {
 
     /// Whether an overlay or a shorter list has removed this name, which the merge does not have.
     pub(super) fn is_removed(&self, name: &[u8]) -> bool {
-        if self.merged.removed.contains(name) {
-            return true;
-        }
-        let Some(item) = self.list_item(name) else {
-            return false;
-        };
-        // The patterns protect a key in an item that still exists, such as `users/0/password`.
-        let is_ignored = self.inputs.patterns.as_ref().is_some_and(|it| self.is_ignored(name, it));
-        !is_ignored || !self.merged.has_keys_under(&[item, b"/"].concat())
+        self.merged.removed.contains(name) || self.is_list_item(name)
     }
 
-    /// The innermost item of a list in a document that the name is, or lies under.
-    fn list_item<'n>(&self, name: &'n [u8]) -> Option<&'n [u8]> {
-        let ends = memchr::memrchr_iter(b'/', name).map(|slash| slash + 1);
-        ends.chain([0]).find_map(|end| {
+    /// Whether the name is an item of a list in a document, or lies below one.
+    fn is_list_item(&self, name: &[u8]) -> bool {
+        let ends = memchr::memchr_iter(b'/', name).map(|slash| slash + 1);
+        [0].into_iter().chain(ends).any(|end| {
             let (list, rest) = name.split_at(end);
-            let index = rest.split(|byte| *byte == b'/').next()?;
-            let is_index = !index.is_empty() && index.iter().all(u8::is_ascii_digit);
-            name.get(..end + index.len()).filter(|_| is_index && self.merged.lists.contains(list))
+            let index = rest.split(|byte| *byte == b'/').next().unwrap_or_default();
+            self.merged.lists.contains(list)
+                && !index.is_empty()
+                && index.iter().all(u8::is_ascii_digit)
         })
     }
 }

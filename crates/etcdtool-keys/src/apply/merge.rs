@@ -138,10 +138,6 @@ impl<'a> Merged<'a> {
         Ok(())
     }
 
-    pub(super) fn has_keys_under(&self, folder: &[u8]) -> bool {
-        under(folder, &self.values).next().is_some()
-    }
-
     fn is_list(&self, folder: &[u8]) -> bool {
         self.containers.get(folder).is_some_and(|(part, _)| part.shape == Shape::List)
     }
@@ -219,7 +215,7 @@ impl<'a> Merged<'a> {
             part.shape != Shape::List
                 && !part.is_top
                 && !self.values.contains_key(folder.trim_suffix(b"/"))
-                && !self.has_keys_under(folder)
+                && under(folder, &self.values).next().is_none()
                 && under(folder, &self.containers).nth(1).is_none()
         })
     }

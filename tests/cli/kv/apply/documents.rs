@@ -114,8 +114,9 @@ fn ignored_or_excluded_document_protects_its_keys() {
 
 #[test]
 fn pruning_follows_the_documents_into_lists_and_unusual_names() {
-    put_all("unusual/", &["Vault/a", "cart/users/0/password"]);
-    put_all("unusual/", &["cart/routes//old", "cart/users/0/name", "cart/users/1/password"]);
+    put_all("unusual/", &["Vault/a", "cart/http://h/password"]);
+    // When a list changes, a key that stayed in an item would end up with another user.
+    put_all("unusual/", &["cart/users/0/name", "cart/users/0/password", "cart/users/1/password"]);
     let checkout = checkout(&[
         ("config/.etcdignore", "password\nVault.YAML\n"),
         ("config/Vault.YAML", "a: 2\n"),
@@ -123,7 +124,7 @@ fn pruning_follows_the_documents_into_lists_and_unusual_names() {
         ("prod/cart.yaml", "users: {0: {name: b}}\n"),
     ]);
     checkout.run("apply config --prefix unusual/ --documents expand --prune").expect(0);
-    assert_eq!(state("unusual/"), "Vault/a 1 cart/users/0/name a cart/users/0/password 1");
+    assert_eq!(state("unusual/"), "Vault/a 1 cart/http://h/password 1 cart/users/0/name a");
     let line = "config prod --prefix unusual/ --documents expand --lists json --prune";
     assert_refused(&checkout, line, 1, &["prod/cart.yaml", "cart/users"]);
 }

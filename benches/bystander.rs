@@ -1,9 +1,9 @@
 //! What an application notices of three everyday jobs, with etcdctl and with etcdtool.
 //!
 //! Each run has a new cluster of three, which m3 leads. The application writes through m1, and
-//! holds a lease there with etcdctl. A second lease is renewed at both m2 and m3, so that one of its
-//! members always serves clients. `BENCH_KEYS=N` sets the number of keys, and `BENCH_RUNS=N` the
-//! number of runs.
+//! holds a lease there with etcdctl. A second lease is renewed at both m2 and m3, so that one of
+//! its members always serves clients. `BENCH_KEYS=N` sets the number of keys, and `BENCH_RUNS=N`
+//! the number of runs.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{scope, sleep};

@@ -44,7 +44,8 @@ impl KeyChange {
         at_revision(self.key(), self.revision())
     }
 
-    /// The key after its sign in a plan: `+` to create it, `~` to overwrite it, or `-` to delete it.
+    /// The key after its sign in a plan: `+` to create it, `~` to overwrite it, or `-` to delete
+    /// it.
     pub fn signed_key(&self) -> Vec<u8> {
         let sign = match (&self.current, &self.wanted) {
             (None, _) => b"+ ",

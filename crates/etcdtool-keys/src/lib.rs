@@ -2,14 +2,15 @@
 //! few transactions.
 //!
 //! Start reading at [`Scan`], which reads a range from a [`KeySource`]: a cluster, or a file such
-//! as a snapshot. [`bulk`] is its counterpart for writes. [`export()`], [`import`], [`copy_rename`],
-//! [`diff`] and [`mirror`] are built on these two. [`apply`] reads with a scan, but sends its own
-//! transactions. A plan lists its writes as [`KeyChange`]s. [`records`] has the file formats, [`txn`]
-//! parses transactions, and [`watch`] has the cursor with which a later watch continues.
+//! as a snapshot. [`bulk`] is its counterpart for writes. [`export()`], [`import`],
+//! [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`apply`] reads with a scan,
+//! but sends its own transactions. A plan lists its writes as [`KeyChange`]s. [`records`] has the
+//! file formats, [`txn`] parses transactions, and [`watch`] has the cursor with which a later watch
+//! continues.
 //!
 //! [`past`] finds *earlier states*: the keys as of a revision, a backup or a position in a
-//! write-ahead log. `undelete`, `revert` and `history` use them, and [`revert`] writes them back. An
-//! *undo file* ([`undo_file`]) holds the values that a command overwrites or deletes.
+//! write-ahead log. `undelete`, `revert` and `history` use them, and [`revert`] writes them back.
+//! An *undo file* ([`undo_file`]) holds the values that a command overwrites or deletes.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.
 

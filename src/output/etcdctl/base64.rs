@@ -26,7 +26,7 @@ pub(super) fn write<W: Write + ?Sized>(out: &mut W, bytes: &[u8]) -> io::Result<
     let mut buffer = [0; CHUNK_SIZE / 3 * 4];
     bytes.chunks(CHUNK_SIZE).try_for_each(|chunk| {
         let length = ENGINE.encode_slice(chunk, &mut buffer).map_err(io::Error::other)?;
-        out.write_all(&buffer[..length])
+        out.write_all(buffer.get(..length).unwrap_or_default())
     })
 }
 

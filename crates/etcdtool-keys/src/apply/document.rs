@@ -31,7 +31,8 @@ pub struct Document {
 }
 
 impl Document {
-    /// Reads the keys of a document, and puts `folder` before their names. Fails at the first error.
+    /// Reads the keys of a document, and puts `folder` before their names. Fails at the first
+    /// error.
     pub(super) fn read(
         input: impl BufRead + Send,
         name: String,

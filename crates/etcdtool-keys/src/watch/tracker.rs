@@ -29,7 +29,8 @@ pub struct Tracker {
     /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that
     /// revision was compacted before the keys could be listed.
     pub(super) keys: Option<Keys>,
-    /// The keys that an interrupted run of `--initial` may have delivered, and that no longer exist.
+    /// The keys that an interrupted run of `--initial` may have delivered, and that no longer
+    /// exist.
     pub(super) gone: Keys,
     keys_file: Option<KeysFile>,
     position: Cursor,
@@ -234,11 +235,13 @@ impl Tracker {
 }
 
 /// Saves the names of the `current` keys before any of them is delivered, so that the next run can
-/// report their deletion if this one is interrupted. Returns the keys of earlier runs that are gone.
+/// report their deletion if this one is interrupted. Returns the keys of earlier runs that are
+/// gone.
 fn note_initial_keys(file: &KeysFile, current: Option<&Keys>) -> Result<Keys> {
     let mut gone = file.read_initial().unwrap_or_default();
     let Some(current) = current else {
-        // The resync after this compaction lists all keys, but cannot tell which earlier ones are gone.
+        // The resync after this compaction lists all keys, but cannot tell which earlier ones are
+        // gone.
         if gone.is_empty() {
             return Ok(gone);
         }

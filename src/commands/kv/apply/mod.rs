@@ -61,8 +61,8 @@ pub struct ApplyArgs {
     /// `port: 80` gives the key cart/port. With json, it gives the key cart with the value
     /// {"port":80}.
     ///
-    /// Documents are the files that end in .yaml, .yml, .json or .toml, and with expand also in .env
-    /// or .properties. Other files are always single keys.
+    /// Documents are the files that end in .yaml, .yml, .json or .toml, and with expand also in
+    /// .env or .properties. Other files are always single keys.
     #[arg(long, value_name = "MODE", value_enum, hide_possible_values = true)]
     documents: Option<Layout>,
     /// Set the key NAME under --prefix, after all sources; can be repeated

@@ -59,7 +59,8 @@ pub(super) fn read(args: &ApplyArgs, scope: &Scope, cx: &Context) -> Result<Inpu
     Ok(Inputs { sources, layout, patterns, settings, keeps_newline, prunes })
 }
 
-/// Rejects a flag that does not fit the sources. `file` is the first source that is not a directory.
+/// Rejects a flag that does not fit the sources. `file` is the first source that is not a
+/// directory.
 fn check_flags(args: &ApplyArgs, has_directory: bool, file: Option<&Path>) -> Result<()> {
     let layout = args.documents.unwrap_or_default();
     if args.documents.is_some() && !has_directory {

@@ -125,8 +125,8 @@ pub struct ImportArgs {
     /// key.
     ///
     /// With `drop`, keys get no lease. With `keep`, they get the lease with the same ID, which
-    /// --lease-ttl creates if it is missing. With `new`, each lease in the file is replaced by a new
-    /// one with --lease-ttl. Leases are not renewed.
+    /// --lease-ttl creates if it is missing. With `new`, each lease in the file is replaced by a
+    /// new one with --lease-ttl. Leases are not renewed.
     #[arg(long, value_name = "WHAT", value_enum)]
     leases: Option<LeaseChoice>,
     /// TTL of new leases

@@ -1,4 +1,5 @@
-//! Deploys the manual's recipes to the real Traefik and the real CoreDNS, and checks what they serve.
+//! Deploys the manual's recipes to the real Traefik and the real CoreDNS, and checks what they
+//! serve.
 
 use std::net::{Ipv4Addr, TcpStream, UdpSocket};
 use std::time::Duration;

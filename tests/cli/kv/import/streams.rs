@@ -61,7 +61,8 @@ fn probes_and_reads_wait_for_a_member_that_restarts() {
         member.tool(["put", "/registry/a/a", "k8s:enc:aescbc:v1:key:x"]).run().expect(0);
         let line = words("import - --keep-going --format jsonl --command-timeout 1s");
         let (mut import, mut stdin) = Running::start_with_stdin(member.tool(line));
-        // The import reads 2,048 records at a time, and holds its last 128 writes back until more arrive.
+        // The import reads 2,048 records at a time, and holds its last 128 writes back until more
+        // arrive.
         stdin.write_all(lines("/registry/first/", 0..4096).as_bytes()).unwrap();
         wait_for("the first keys", || has("/registry/first/03967"));
 

@@ -76,7 +76,7 @@ fn search_ends_if_the_server_ignores_the_revision() {
 fn prefix_has_no_last_change() {
     check_has_last_change(&KeyRange::single("a")).unwrap();
     let prefix = check_has_last_change(&KeyRange::prefix("a"));
-    assert_fails(prefix, Kind::Usage, "--prefix needs the state");
+    assert_fails(prefix, Kind::Usage, "--rev, --at or --from");
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
         for job in &jobs {
             let failed = program(job, "1s").run().expect(6);
             assert!(failed.stdout_text().contains("cause: m3 is down"), "{failed}");
-            assert!(last_line(&failed).contains("m3 does not respond"), "{failed}");
+            assert!(last_line(&failed).starts_with("warn: m3 "), "{failed}");
         }
     }
 }

@@ -183,7 +183,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
         let shown = found.stdout_text();
         assert!(!shown.contains("secret"), "{found}");
         assert!(shown.contains("the prefix /large/ from m1"), "{found}");
-        let has_client = shown.contains("came from 127.0.0.1 (");
+        let has_client = shown.contains("came from 127.0.0.1:");
         assert!(has_client || !version.at_least(&[3, 6]), "{found}");
 
         // The prefix is further evidence for what the cluster shows.

@@ -24,7 +24,7 @@ use crate::support::{
 macro_rules! layouts {
     ($($name:ident: $layout:ident on $versions:expr,)*) => {$(
         #[test]
-        #[ignore = "full: deployment"]
+        #[ignore = "full, timed: a busy machine cannot find all members behind a balancer in time"]
         fn $name() {
             in_parallel(&$versions, |version| Trial::run(Layout::$layout, version));
         }

@@ -122,6 +122,19 @@ fn undelete_restores_all_transactions_of_a_deletion() {
 }
 
 #[test]
+fn clean_up_from_before_the_keys_existed_is_a_separate_deletion() {
+    let server = &Cluster::start(&newest(), 1, &[]);
+    for numbers in [100..120, 200..230] {
+        let mail = numbers.clone().map(|number| format!("jobs/mail/{number}"));
+        let print = numbers.take(3).map(|number| format!("jobs/print/{number}"));
+        write_keys(server, mail.chain(print).map(String::into_bytes), b"done");
+        run(server, "del jobs/ --prefix --grep done").expect(0);
+    }
+    run(server, "undelete jobs/mail/ --prefix").expect(0);
+    assert_eq!(["jobs/mail/1", "jobs/mail/2"].map(|it| count_keys(server, it)), [0, 30]);
+}
+
+#[test]
 fn undelete_restores_a_deletion_of_small_transactions() {
     let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=16"]);
     let keys = (0..100).map(|number| format!("small/{number}").into_bytes());

@@ -10,6 +10,8 @@
 //! to it, the result is [`LastDeletion::Unclear`], so that the user chooses where it began.
 
 mod read;
+#[cfg(test)]
+mod simulation;
 
 use std::collections::HashSet;
 
@@ -42,6 +44,8 @@ pub(super) struct Deleted {
     pub(super) keys: Vec<Vec<u8>>,
     /// Whether at least one key had no lease. Deletions of leased keys are usually just expiries.
     pub(super) is_deliberate: bool,
+    /// The highest create revision of the keys, or 0 if it is unknown.
+    pub(super) last_created: i64,
 }
 
 impl Deleted {
@@ -129,6 +133,8 @@ pub enum LastDeletion {
     /// The revisions from `earliest` to `last` may be the work of one command, or of several.
     Unclear {
         earliest: i64,
+        /// The revision from which on the transactions are most likely one command.
+        likely: i64,
         last: i64,
     },
     /// The start of the deletion was compacted. Holds the first revision that remains.
@@ -160,7 +166,8 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         return (last_with_lease(&deletions), 0);
     }
     drop_expiries(&mut deletions);
-    let recent = recent_deletions(&deletions);
+    let candidates = since_last_creation(&deletions);
+    let recent = recent_deletions(candidates);
     let (parts, is_clear) = parts_of_last(recent);
     let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
         return (LastDeletion::None, 0);
@@ -183,7 +190,7 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     let mut depends_on = oldest_relevant.revision - gap;
 
     let possible =
-        possible_earlier_parts(deletions.split_at(deletions.len() - parts.len()).0, parts);
+        possible_earlier_parts(candidates.split_at(candidates.len() - parts.len()).0, parts);
     if let Some(oldest) = possible.last() {
         depends_on = depends_on.min(oldest.revision - MAX_MARKED_GAP);
     }
@@ -194,7 +201,7 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     } else if let Some(oldest) = possible.last()
         && has_large_part
     {
-        LastDeletion::Unclear { earliest: oldest.revision, last: latest }
+        LastDeletion::Unclear { earliest: oldest.revision, likely: earliest, last: latest }
     } else if is_clear {
         let own_parts = deletions.split_off(deletions.len() - parts.len());
         let earlier = deletions;
@@ -202,9 +209,21 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         let previous = previous_deletion(&earlier, &keys);
         LastDeletion::Found(Deletion { revisions: (earliest, latest), keys, previous })
     } else {
-        LastDeletion::Unclear { earliest, last: latest }
+        LastDeletion::Unclear { earliest, likely: earliest, last: latest }
     };
     (found, depends_on)
+}
+
+/// Skips the transactions that are older than one of the last transaction's keys, if that one is
+/// marked. Our commands delete only keys that existed when they began, so those transactions belong
+/// to other commands. The keys of earlier transactions prove nothing, because another client may
+/// have deleted them.
+fn since_last_creation(deletions: &[Deleted]) -> &[Deleted] {
+    let Some(last) = deletions.last().filter(|last| last.is_marked()) else {
+        return deletions;
+    };
+    let older = deletions.iter().take_while(|deleted| deleted.revision < last.last_created);
+    deletions.split_at(older.count()).1
 }
 
 /// The `earlier` transactions that may belong to the same command as `parts`, newest first. There
@@ -234,7 +253,7 @@ fn possible_earlier_parts<'a>(earlier: &'a [Deleted], parts: &[Deleted]) -> Vec<
 
 /// The result for a history in which only keys with a lease were deleted.
 fn last_with_lease(deletions: &[Deleted]) -> LastDeletion {
-    let (parts, _) = parts_of_last(recent_deletions(deletions));
+    let (parts, _) = parts_of_last(recent_deletions(since_last_creation(deletions)));
     // Expiries of equal size look like the parts of an unmarked command, so join only marked ones.
     let first = parts.first().filter(|first| first.is_marked()).or(parts.last());
     first.map_or(LastDeletion::None, |first| LastDeletion::OnlyWithLease(first.revision))
@@ -408,6 +427,7 @@ mod tests {
             revision,
             keys: keys.iter().map(|key| key.to_be_bytes().to_vec()).collect(),
             is_deliberate: true,
+            last_created: 0,
         });
         find(deletions.collect(), compacted).0
     }
@@ -494,7 +514,7 @@ mod tests {
     /// A transaction that deletes one key for each letter.
     fn deleted(revision: i64, letters: &str) -> Deleted {
         let keys = letters.bytes().map(|letter| vec![letter]).collect();
-        Deleted { revision, keys, is_deliberate: true }
+        Deleted { revision, keys, is_deliberate: true, last_created: 0 }
     }
 
     fn clear_deletion(deletions: Vec<Deleted>) -> Deletion {
@@ -578,7 +598,29 @@ mod tests {
     #[test]
     fn deletion_of_another_client_in_a_long_gap_does_not_hide_the_beginning() {
         let history = vec![deleted(10, "yzxwvuts"), deleted(500, "m"), deleted(1000, "hgfedcba")];
-        assert!(matches!(find(history, 0).0, LastDeletion::Unclear { earliest: 10, last: 1000 }));
+        let (found, _) = find(history, 0);
+        assert!(matches!(found, LastDeletion::Unclear { earliest: 10, last: 1000, .. }));
+    }
+
+    #[test]
+    fn command_began_after_the_keys_of_its_last_transaction_were_created() {
+        let history = |[first, second]: [i64; 2]| {
+            vec![
+                deleted(10, "zyxwvuts"),
+                Deleted { last_created: first, ..deleted(500, "rqponmlk") },
+                Deleted { last_created: second, ..deleted(501, "hgfedcba") },
+            ]
+        };
+        assert_eq!(start(history([5, 400])), (500, false));
+        // Another client may have deleted the newer keys in the middle of the command.
+        assert_eq!(start(history([400, 5])), (10, false));
+    }
+
+    #[test]
+    fn beginning_of_the_found_parts_is_offered_beside_an_earlier_one() {
+        let history = vec![deleted(10, "zy"), deleted(500, "rqponmlk"), deleted(501, "hgfedcba")];
+        let (found, _) = find(history, 0);
+        assert!(matches!(found, LastDeletion::Unclear { earliest: 10, likely: 500, last: 501 }));
     }
 
     #[test]
@@ -614,7 +656,7 @@ mod tests {
     fn transaction_with_huge_keys_may_have_been_split() {
         let keys = vec![vec![b'a'; 200_000], vec![b'b'; 200_000]];
         let (found, _) = find(vec![Deleted { keys, ..deleted(10, "") }, deleted(11, "c")], 0);
-        assert!(matches!(found, LastDeletion::Unclear { earliest: 10, last: 11 }));
+        assert!(matches!(found, LastDeletion::Unclear { earliest: 10, last: 11, .. }));
     }
 
     #[test]

@@ -50,16 +50,19 @@ async fn read_deletions(
                 continue;
             };
 
+            let created = event.prev_kv.as_ref().map_or(0, |old| old.create_revision);
             let is_deliberate = range.is_single() || event.prev_kv.is_none_or(|old| old.lease == 0);
             match deletions.last_mut() {
                 Some(last) if last.revision == kv.mod_revision => {
                     last.keys.push(kv.key.to_vec());
                     last.is_deliberate |= is_deliberate;
+                    last.last_created = last.last_created.max(created);
                 }
                 _ => deletions.push(Deleted {
                     revision: kv.mod_revision,
                     keys: vec![kv.key.to_vec()],
                     is_deliberate,
+                    last_created: created,
                 }),
             }
         }

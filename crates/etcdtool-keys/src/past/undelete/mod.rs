@@ -74,14 +74,10 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
             let notice = describe_deletion(&deletion, terms);
             return Ok((deletion, notice));
         }
-        LastDeletion::Unclear { earliest, last } => (
+        LastDeletion::Unclear { earliest, likely, last } => (
             Kind::ConditionNotMet,
             format!("nothing was restored: the last deletion may have begun before {step} {last}"),
-            format!(
-                "if it began at {step} {earliest}, use {flag} {} to restore its keys; if it was only {step} {last}, use {flag} {} instead; --dry-run lists the keys",
-                earliest - 1,
-                last - 1
-            ),
+            offer_beginnings(earliest, likely, last, terms),
         ),
         LastDeletion::Compacted(first) => (
             Kind::ConditionNotMet,
@@ -109,6 +105,22 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
         ),
     };
     Err(Error::new(kind, message).with_reason(reason).hint(hint))
+}
+
+/// The hint for [`LastDeletion::Unclear`], with the flag for each possible beginning.
+fn offer_beginnings(earliest: i64, likely: i64, last: i64, terms: &Terms) -> String {
+    let Terms { step, flag, .. } = terms;
+    let mut hint = format!(
+        "if it began at {step} {earliest}, use {flag} {} to restore its keys",
+        earliest - 1
+    );
+    if earliest < likely && likely < last {
+        hint += &format!("; if it began at {step} {likely}, use {flag} {} instead", likely - 1);
+    }
+    format!(
+        "{hint}; if it was only {step} {last}, use {flag} {} instead; --dry-run lists the keys",
+        last - 1
+    )
 }
 
 fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {

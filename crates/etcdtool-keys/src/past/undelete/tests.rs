@@ -117,7 +117,8 @@ fn only_a_clear_deletion_is_accepted() {
     let (earliest, last) = (10, 12);
     #[rustfmt::skip]
     let cases = [
-        (LastDeletion::Unclear { earliest, last }, ConditionNotMet, "--rev 9 to restore its keys; if it was only revision 12, use --rev 11"),
+        (LastDeletion::Unclear { earliest, likely: 11, last }, ConditionNotMet, "revision 11, use --rev 10 "),
+        (LastDeletion::Unclear { earliest, likely: earliest, last }, ConditionNotMet, "--rev 9 to restore its keys; if it was only revision 12, use --rev 11"),
         (LastDeletion::Compacted(10), ConditionNotMet, "and --rev 9 restores"),
         (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores those whose lease still exists"),
         (LastDeletion::None, NotFound, "the history has no deletion of keys with the prefix 'a/'"),

@@ -267,6 +267,7 @@ impl LoggedHistory {
                     keys: keys.collect(),
                     is_deliberate: range.is_single()
                         || !matches!(write.change, Change::Revoke { .. }),
+                    last_created: 0,
                 }),
             }
             Ok(())

@@ -1,33 +1,58 @@
-//! Warns if `lock` consumes flags that were meant for its COMMAND:
-//! `lock deploy ./job --context staging` runs `./job` without them.
+//! Finds flags that `lock` would consume although they were meant for its COMMAND:
+//! `lock deploy ./job --context staging` would run `./job` without them.
 
 use std::ffi::OsString;
 
-use etcdtool_client::Error;
 use etcdtool_client::base::files::without_url_secrets;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::shell_bytes;
+use etcdtool_client::{Error, Result};
 
 use super::grammar::grammar_for;
 use super::help_word::may_ask_for_help;
 use super::placement::command_first;
 use super::{Command, Parsed, parse};
 use crate::commands::shared::line::like_cobra;
-use crate::settings::table::{Setting, setting_named};
+use crate::settings::table::{Setting, setting_named, settings};
 
-/// The warning for the command line `words`, which was parsed as `command`.
-pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Option<String> {
-    let job = job_of(command)?;
-    let line = Line::new(job, words, mode)?;
-    let taken: Vec<String> = line.taken_flags.iter().map(|flag| format!("'{flag}'")).collect();
-    (!taken.is_empty()).then(|| {
-        format!(
-            "{} went to lock, not to '{}': put lock's own flags before the command; to pass flags to the command, write {}",
-            taken.join(", "),
-            line.program,
-            line.with_separator()
-        )
-    })
+/// Checks the command line `words`, which was parsed as `command`. A flag that `lock` takes from
+/// behind COMMAND is a usage error. If etcdctl takes that flag there too, or in the drop-in, it
+/// only causes the returned warning.
+pub(super) fn check(command: &Command, words: &[OsString], mode: Mode) -> Result<Option<String>> {
+    let Some(line) = job_of(command).and_then(|job| Line::new(job, words, mode)) else {
+        return Ok(None);
+    };
+    if line.taken_flags.is_empty() {
+        return Ok(None);
+    }
+
+    let program = &line.program;
+    let advice = format!(
+        "put lock's own flags before the command; to pass flags to the command, write {}",
+        line.with_separator()
+    );
+    let own = quoted(line.taken_flags.iter().filter(|flag| !is_taken_by_etcdctl(flag)));
+    if mode.is_native() && !own.is_empty() {
+        let message = format!(
+            "'{program}' was not run: {own} after it could be meant for lock or for the command"
+        );
+        return Err(Error::usage(message).hint(advice));
+    }
+    let taken = quoted(line.taken_flags.iter());
+    Ok(Some(format!("{taken} went to lock, not to '{program}': {advice}")))
+}
+
+fn quoted<'a>(flags: impl Iterator<Item = &'a String>) -> String {
+    flags.map(|flag| format!("'{flag}'")).collect::<Vec<_>>().join(", ")
+}
+
+/// Whether etcdctl's `lock` also reads this flag behind COMMAND, so that its users write it there.
+fn is_taken_by_etcdctl(flag: &str) -> bool {
+    let is_named = |setting: &Setting| {
+        flag.strip_prefix("--") == Some(setting.name)
+            || setting.short().is_some_and(|letter| flag == format!("-{letter}"))
+    };
+    ["--", "--ttl"].contains(&flag) || settings().any(|it| it.sources.etcdctl && is_named(it))
 }
 
 /// The warning for a line that shows the help of `lock` instead of running COMMAND, as
@@ -124,7 +149,8 @@ impl Line {
             let is_separator =
                 word == "--" && (is_first || words.get(index + 1).is_some_and(is_flag));
             // The value of a setting such as --password can begin with a dash, too.
-            let is_value = words.get(index - 1).and_then(value_follows).is_some();
+            let previous = words.get(index - 1);
+            let is_value = previous.is_some_and(|it| it == "--ttl" || value_follows(it).is_some());
             if !is_passed && !is_separator && !is_value && is_flag(word) {
                 taken_flags.push(flag_name(word));
             }
@@ -205,21 +231,44 @@ fn without_secrets(words: &[OsString]) -> Vec<String> {
 mod tests {
     use super::*;
 
-    fn warning_for(line: &str) -> Option<String> {
+    fn checked(line: &str, mode: Mode) -> Result<Option<String>> {
         let words = Vec::from_iter(format!("etcdtool {line}").split(' ').map(OsString::from));
-        match parse(words.clone(), Mode::Native, false) {
-            Parsed::Run(cli) => warning(&cli.command, &words, Mode::Native),
-            Parsed::Text(_) => warning_for_help(&words, Mode::Native),
+        match parse(words.clone(), mode, false) {
+            Parsed::Run(cli) => check(&cli.command, &words, mode),
+            Parsed::Text(_) => Ok(warning_for_help(&words, mode)),
             Parsed::Wrong(error) => panic!("{line}: {error}"),
         }
+    }
+
+    fn warning_for(line: &str) -> Option<String> {
+        checked(line, Mode::Native).unwrap()
+    }
+
+    fn text_of(error: &Error) -> String {
+        format!("{} {}", error.message(), error.hint_text().unwrap())
+    }
+
+    #[test]
+    fn flag_that_etcdctl_does_not_have_is_a_usage_error() {
+        #[rustfmt::skip]
+        let cases = [
+            ("lock a ./job --context staging apply", "'--context'", "lock a -- ./job"),
+            ("--retries 1 lock --ttl 5 a job -y --wait=0", "'-y', '--wait'", "--retries 1 lock --ttl 5 a -- job"),
+            ("lock a job --ttl 5 -o json", "'-o'", "lock a -- job"),
+        ];
+        for (line, flags, meant) in cases {
+            let text = text_of(&checked(line, Mode::Native).unwrap_err());
+            assert!(text.contains(&format!(": {flags} after")), "{text}");
+            assert!(text.contains(&format!("`etcdtool {meant} <…>`")), "{text}");
+        }
+        assert!(checked("lock a job -o json", Mode::Etcdctl).unwrap().is_some());
     }
 
     #[test]
     fn warning_names_the_flags_and_the_line_that_passes_them_on() {
         #[rustfmt::skip]
         let cases = [
-            ("lock a ./job --context staging apply", "'--context'", "lock a -- ./job"),
-            ("--retries 1 lock --ttl 5 a job -y --wait=0", "'-y', '--wait'", "--retries 1 lock --ttl 5 a -- job"),
+            ("lock a job -w json --debug", "'-w', '--debug'", "lock a -- job"),
             ("lock a job --ttl 5 -- -x", "'--ttl'", "lock a -- job"),
             ("lock a job --ttl 5 -- shop", "'--ttl'", "lock a -- job"),
             ("lock a a --user a", "'--user'", "lock a -- a"),
@@ -248,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn warning_has_no_secret() {
+    fn warning_and_error_have_no_secret() {
         for line in [
             "--password hunter lock a job --user=b:hunter",
             "--endpoints http://u:hunter@a:1 lock a job --password hunter",
@@ -263,9 +312,12 @@ mod tests {
             "lock a dump -h db -phunter",
             "lock a dump --help --token=hunter",
         ] {
-            let warning = warning_for(line).unwrap();
-            assert!(!warning.contains("unter"), "{warning}");
-            assert!(warning.contains(" <…>`, with the arguments"), "{warning}");
+            let text = match checked(line, Mode::Native) {
+                Ok(warning) => warning.unwrap(),
+                Err(error) => text_of(&error),
+            };
+            assert!(!text.contains("unter"), "{text}");
+            assert!(text.contains(" <…>`, with the arguments"), "{text}");
         }
     }
 

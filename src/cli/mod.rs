@@ -45,7 +45,7 @@ pub struct Cli {
     /// Whether the command runs natively or imitates etcdctl. This can differ from the name that
     /// the program was called by: `etcdctl` runs natively with a flag that only etcdtool has.
     pub behaviour: Mode,
-    /// Under the name etcdctl, a warning for each word of the line that is misread.
+    /// A warning for each word of the line that may be misread.
     pub warnings: Vec<String>,
     abbreviation: Option<abbreviation::Abbreviation>,
     /// Whether the line has `--yes`.

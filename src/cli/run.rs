@@ -69,6 +69,15 @@ pub fn run(process: Process) -> u8 {
         {
             Parsed::Wrong(error)
         }
+        Parsed::Run(mut cli) => {
+            match lock_command::check(&cli.command, &process.words, called_as) {
+                Ok(warning) => {
+                    cli.warnings.extend(warning);
+                    Parsed::Run(cli)
+                }
+                Err(error) => Parsed::Wrong(error),
+            }
+        }
         parsed => parsed,
     };
     match parsed {
@@ -151,11 +160,9 @@ fn resolve_and_run(
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
 
-        let mut warnings = cli.warnings.clone();
-        warnings.extend(lock_command::warning(&cli.command, &process.words, called_as));
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
-        for warning in warnings {
-            reporter.clone().structured(style.structured).warn_always(&warning);
+        for warning in &cli.warnings {
+            reporter.clone().structured(style.structured).warn_always(warning);
         }
     };
 

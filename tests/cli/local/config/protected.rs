@@ -84,7 +84,7 @@ fn confirm_context_flag_allows_writes() {
         let home = home("confirmed", server);
         home.run("put protected/c 1 --confirm-context prod").run().expect(0);
         home.run("del protected/c --confirm-context prod").run().expect(0);
-        home.run("lock protected/cl true --confirm-context prod").run().expect(0);
+        home.run("lock protected/cl --confirm-context prod true").run().expect(0);
         let other = stderr_of(home.run("put protected/c 1 --confirm-context prd"), 2);
         assert!(other.contains("--confirm-context is set to prd instead"), "{other}");
         let none = stderr_of(offline_line("put a b --confirm-context prod").at(server), 2);

@@ -28,7 +28,7 @@ pub mod earlier;
 #[cfg(test)]
 mod fixtures;
 pub mod history;
-mod newest;
+pub mod newest;
 pub mod restoration;
 pub mod revert;
 mod revision;
@@ -48,6 +48,7 @@ use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Connector, Result};
 
 use self::backups::Backups;
+use self::newest::LaterChanges;
 use self::wal::{Doubts, KeyRules, LoggedHistory};
 use crate::{KeyFile, KeySource};
 
@@ -118,6 +119,9 @@ pub struct State {
     pub revision: i64,
     /// What is uncertain about the keys. Set only for a write-ahead log.
     pub doubts: Option<Doubts>,
+    /// Set if the keys are restored from a location's newest snapshot, without a revision, and
+    /// `backup follow` has continued that snapshot.
+    pub later_changes: Option<LaterChanges>,
 }
 
 impl State {
@@ -157,12 +161,17 @@ impl When {
         purpose: Purpose,
         access: &Access<'_>,
     ) -> Result<State> {
+        let mut later_changes = None;
         let (keys, revision, doubts) = match self {
             Self::Cluster { revision } => {
                 (access.connector.endless_connection().into(), *revision, None)
             }
             Self::Snapshot { address, cluster, revision } if purpose == Purpose::Restore => {
-                let snapshot = Box::pin(newest::to_restore(address, *cluster, access)).await?;
+                let (snapshot, later) =
+                    Box::pin(newest::to_restore(address, *cluster, access)).await?;
+                if *revision == 0 {
+                    later_changes = later;
+                }
                 (KeyFile::new(snapshot).into(), *revision, None)
             }
             Self::Snapshot { address, cluster, revision } => {
@@ -194,7 +203,7 @@ impl When {
                 (keys, 0, Some(doubts))
             }
         };
-        Ok(State { keys, revision, doubts })
+        Ok(State { keys, revision, doubts, later_changes })
     }
 }
 

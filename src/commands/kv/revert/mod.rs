@@ -9,6 +9,7 @@ use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::counted;
 use etcdtool_client::kv::GetRequest;
+use etcdtool_keys::past::newest::Restored;
 use etcdtool_keys::past::restoration::Restoration;
 use etcdtool_keys::past::revert::Emptying;
 use etcdtool_keys::past::{Access, ClusterGuard, When, revert};
@@ -87,7 +88,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
 
     let state = options.open(&when, &access, cx).await?;
-    let mut changes = options.changes(&state, cx).await?;
+    let mut changes = options.changes(&state, Restored::Differing, cx).await?;
     revert::check_changes(&range, &changes, last)?;
     let spared = revert::spare_leased(&range, &mut changes);
     let is_from_file = state.keys.address().is_some();

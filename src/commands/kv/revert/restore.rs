@@ -15,6 +15,7 @@ use etcdtool_keys::KeyChange;
 use etcdtool_keys::bulk::BulkOptions;
 use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::past::earlier::{Changes, changes_since, count_by_lease, replace_ended_leases};
+use etcdtool_keys::past::newest::Restored;
 use etcdtool_keys::past::restoration::{self, EndedLeases, Restoration};
 use etcdtool_keys::past::revert::mention_snapshot;
 use etcdtool_keys::past::{Access, State, When};
@@ -83,8 +84,14 @@ impl RestoreOptions {
         when.open(&self.range(), Purpose::Restore, &access).await
     }
 
-    /// The keys whose earlier state differs from the current one.
-    pub(crate) async fn changes(&self, state: &State, cx: &Context) -> Result<Changes> {
+    /// The keys whose earlier state differs from the current one. Fails if that state is outdated
+    /// for the keys that are `restored`.
+    pub(crate) async fn changes(
+        &self,
+        state: &State,
+        restored: Restored<'_>,
+        cx: &Context,
+    ) -> Result<Changes> {
         let source = state.keys.clone();
         let revision = state.revision;
         if revision == 0 && source.address().is_none() {
@@ -95,7 +102,12 @@ impl RestoreOptions {
         let timeout = cx.command_timeout();
         let progress = cx.reporter().progress("comparing", None, Unit::Items);
         let changes = changes_since(source, revision, &cluster, &range, timeout, &progress).await;
-        changes.map_err(mention_snapshot)
+        let changes = changes.map_err(mention_snapshot)?;
+        drop(progress);
+        if let Some(later) = &state.later_changes {
+            later.check(&range, &changes.writes, restored, &cx.storage())?;
+        }
+        Ok(changes)
     }
 
     /// Plans writing the old values, which come from `state`. `leased` are the keys that the caller

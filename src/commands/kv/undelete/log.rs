@@ -47,7 +47,7 @@ pub(super) async fn run(
     let no_doubts = Doubts::default();
     let facts = LogState {
         index,
-        changes: options.changes(&state, cx).await?,
+        changes: args.changes(&state, cx).await?,
         doubts: state.doubts.as_ref().unwrap_or(&no_doubts),
         deletion: deletion.as_ref(),
         last_incomplete,
@@ -90,7 +90,7 @@ async fn find_deletion(
     // still the last one.
     if has_later_entries(log.log(), cx).await? {
         let state = args.options.open(&When::entry(log, end), &cx.access(), cx).await?;
-        let writes = args.options.changes(&state, cx).await?.writes;
+        let writes = args.changes(&state, cx).await?.writes;
         let doubts = state.doubts.unwrap_or_default();
         report_notices(&check_is_last(&deletion, end, &writes, &doubts)?, cx);
     }

@@ -9,6 +9,8 @@ use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::Notice;
 use etcdtool_keys::past::deletion::{Deletion, LastDeletion, last_deletion};
+use etcdtool_keys::past::earlier::Changes;
+use etcdtool_keys::past::newest::Restored;
 use etcdtool_keys::past::restoration::Restoration;
 use etcdtool_keys::past::undelete::recreated::{self, Recreated};
 use etcdtool_keys::past::undelete::{self, HISTORY, Selection};
@@ -69,6 +71,10 @@ impl UndeleteArgs {
             ended_leases: self.options.ended_leases,
         }
     }
+
+    async fn changes(&self, state: &State, cx: &Context) -> Result<Changes> {
+        self.options.changes(state, Restored::Missing(&self.filter.patterns()), cx).await
+    }
 }
 
 pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -88,7 +94,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
         }
     };
     let state = options.open(&when, &cx.access(), cx).await?;
-    let changes = options.changes(&state, cx).await?;
+    let changes = args.changes(&state, cx).await?;
     if undelete::lacks_keys(&range, &changes) {
         return Err(nothing_to_restore(options, state, cx).await);
     }

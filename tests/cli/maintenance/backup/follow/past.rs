@@ -195,3 +195,42 @@ fn zone_without_rules_needs_an_offset() {
     assert_ends(run(""), 2, &["rules are missing"]);
     assert_ends(run("local"), 2, &["specify an offset"]);
 }
+
+#[test]
+fn newest_snapshot_is_not_restored_over_newer_saved_values() {
+    let it = Followed::start();
+    let mut first = 0;
+    for key in ["kept", "outdated", "once", "twice"] {
+        first = it.write(&format!("put app/{key} good"));
+    }
+    let _follower = it.follow("");
+    for line in ["outdated new", "created new", "once mistake", "twice new", "twice mistake"] {
+        it.write(&format!("put app/{line}"));
+    }
+    let saved = it.write("put app/lock me --ttl 600");
+    it.wait_until_saved(saved);
+    for key in ["kept", "outdated", "created", "lock"] {
+        it.write(&format!("del app/{key}"));
+    }
+
+    for (line, key) in [
+        ("undelete app/outdated", "outdated"),
+        ("undelete app/created", "created"),
+        ("undelete app/ --prefix --dry-run", "created"),
+        ("revert app/outdated", "outdated"),
+        ("revert app/twice --force", "twice"),
+    ] {
+        assert_ends(it.run(&format!("{line} --from b")), 5, &[&format!("'app/{key}'")]);
+    }
+    assert_eq!([it.value("app/outdated"), it.value("app/twice")], ["", "mistake"]);
+
+    it.run("undelete app/ --prefix --match app/[klt]* --from b").expect(0);
+    it.run("revert app/once --from b").expect(0);
+    it.run(&format!("revert app/twice --from b --rev {first}")).expect(0);
+    let refused = it.run("undelete app/outdated --from b").expect(5);
+    let (_, snapshot) = refused.stderr_text().trim_end().rsplit_once(' ').unwrap();
+    it.run(&format!("undelete app/outdated --from {snapshot}")).expect(0);
+    for key in ["kept", "outdated", "once", "twice"] {
+        assert_eq!(it.value(&format!("app/{key}")), "good", "{key}");
+    }
+}

@@ -86,9 +86,14 @@ impl InPlace {
         revision_of(&self.layout.snap_dir())
     }
 
+    /// Whether the old data comes from a restore, and etcd has not run on it.
+    pub fn has_never_run(&self) -> bool {
+        has_never_run(&self.layout.wal_dir)
+    }
+
     /// Notes on how to get older data back, if the current data has never run.
     pub fn repetition_notes(&self) -> Vec<String> {
-        if !has_never_run(&self.layout.wal_dir) {
+        if !self.has_never_run() {
             return Vec::new();
         }
         repetition_notes(&self.layout)
@@ -110,7 +115,7 @@ impl InPlace {
             return Err(error.hint(format!("run the command for {old} on this machine; if this is {name}'s machine, omit --in-place, and run etcd with a new --data-dir")));
         }
 
-        if has_never_run(wal_dir) {
+        if self.has_never_run() {
             return Ok(());
         }
 

@@ -90,6 +90,26 @@ fn member_keeps_its_name_and_owner_and_can_go_back() {
 }
 
 #[test]
+fn second_restore_does_not_reuse_revisions_that_clients_may_have_seen() {
+    let mut stopped = Stopped::new(&newest(), false);
+    stopped.sh(&format!("{RESTORE} --bump-revision 2000000000")).expect(0);
+    // etcd has not run on that data yet.
+    let restore = format!("{RESTORE} --bump-revision 1000000000");
+    stopped.sh(&restore).expect(0);
+    stopped.start();
+    stopped.members.tool(words("put k seen --wait-for-server 1m")).run().expect(0);
+    stopped.members.stop(0);
+
+    let before = stopped.sh("ls -A m1").stdout;
+    let refused = stopped.sh(&restore).expect(5);
+    assert!(refused.stderr_text().contains("--bump-revision 2000000000 "), "{refused}");
+    assert_eq!(stopped.sh("ls -A m1").stdout, before);
+    stopped.sh("cp -a --sparse=always m1 copy").expect(0);
+    stopped.sh(&format!("{RESTORE} --bump-revision 2000000000")).expect(0);
+    stopped.sh(&format!("{} --force", restore.replace("m1", "copy"))).expect(0);
+}
+
+#[test]
 fn original_data_is_named_after_a_failed_output_and_by_each_repetition() {
     let stopped = Stopped::new(&newest(), false);
     stopped.sh("cp -a --sparse=always m1 copy").expect(0);
@@ -178,7 +198,7 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
         let line =
             format!("snapshot restore backup.db --in-place --data-dir new --bump-revision {bump}");
         let restored = run(&line).expect(0);
-        assert_eq!(restored.stdout_text().contains("had reached"), is_too_low);
+        assert_eq!(restored.stdout_text().contains("has reached"), is_too_low);
     }
 }
 

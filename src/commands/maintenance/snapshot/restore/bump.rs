@@ -42,6 +42,12 @@ impl Bump {
         }
     }
 
+    /// The next round amount that raises the revision by `missing` more than this bump does. It is
+    /// round, so that members whose old revisions differ a little get the same one.
+    pub(super) fn raised_by(self, missing: u64) -> u64 {
+        (self.revisions.saturating_add(missing) / MINIMUM + 1).saturating_mul(MINIMUM)
+    }
+
     /// A bump that is the same on every machine, because members with different revisions would
     /// hold different data.
     pub(super) const fn fixed() -> Self {

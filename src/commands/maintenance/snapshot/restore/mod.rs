@@ -165,7 +165,7 @@ pub(in crate::commands) async fn restore(
 
     if !args.is_plan() {
         if let Some(in_place) = &in_place {
-            restored.notes.extend(target.check_old_data(in_place, &args.name)?);
+            restored.notes.extend(target.check_old_data(in_place, args, reporter)?);
         }
         let job = Job {
             snapshot,

@@ -64,7 +64,7 @@ pub struct RestoreOptions {
     /// For etcdutl scripts; a raised revision is always marked compacted
     #[arg(long, requires = "bump_revision")]
     mark_compacted: bool,
-    /// Restore even if a log or an earlier timeline has more writes
+    /// Restore even if writes are lost, or if revisions are used again
     #[arg(long)]
     pub(in crate::commands) force: bool,
 }

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf, absolute};
 
 use etcd_files::{Member, NewCluster, RestoreError};
-use etcdtool_client::base::Reporter;
+use etcdtool_client::base::{Refusal, Reporter};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::InPlace;
 use etcdtool_cluster::new_members::start_command;
@@ -107,19 +107,36 @@ impl Target {
         Ok(restored)
     }
 
-    /// Checks the member `name` of this cluster against the data that it replaces, and returns
-    /// notes for the user.
-    pub(super) fn check_old_data(&self, in_place: &InPlace, name: &str) -> Result<Vec<String>> {
-        in_place.check_new(&self.cluster, name)?;
+    /// Checks the restored member against the data that it replaces, and returns notes for the
+    /// user.
+    pub(super) fn check_old_data(
+        &self,
+        in_place: &InPlace,
+        args: &RestoreOptions,
+        reporter: &Reporter,
+    ) -> Result<Vec<String>> {
+        in_place.check_new(&self.cluster, &args.name)?;
         let mut notes = in_place.repetition_notes();
         notes.extend(in_place.doubt.clone());
         if let Some(old) = in_place.old_revision()
             && self.bump.revisions > 0
             && old > self.revision
         {
-            notes.push(format!(
-                "the old data had reached revision {old}, so watches can still miss writes: restart all clients, or restore all members again with a --bump-revision above {old}"
-            ));
+            let danger = format!(
+                "watches can miss writes, because the old data has reached revision {old}, and the new data starts at {}",
+                self.revision
+            );
+            let remedy = format!(
+                "use --bump-revision {} instead; all members need the same value, including those that you have already restored",
+                self.bump.raised_by(old.abs_diff(self.revision))
+            );
+            if in_place.has_never_run() {
+                // No client has seen that revision, but the data before it may have had one as
+                // high.
+                notes.push(format!("{danger}: {remedy}"));
+            } else {
+                Refusal::new(danger, remedy).unless_forced(args.force, reporter)?;
+            }
         }
         Ok(notes)
     }

@@ -5,8 +5,11 @@
 //! key in base64, and `=REVISION` once all changes up to that revision are written. The file is
 //! saved first, so it is never behind the cursor. A damaged file counts as missing.
 //!
+//! A new key gets the line `+0 KEY` before it is delivered. So the file also has the keys that an
+//! interrupted run may have delivered, and a later resync can report their deletion.
+//!
 //! Until the keys of `--initial` are handled, there is no cursor. The file then has the header
-//! `initial`, and a line for each key that a run may have delivered.
+//! `initial`, and only such lines.
 
 use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
@@ -60,6 +63,30 @@ pub(super) fn take_deleted(
 /// The file is rewritten once its line count exceeds twice the number of keys by this much.
 const MAX_OUTDATED: usize = 10_000;
 
+/// A line after the header.
+enum Line {
+    Created(Box<[u8]>),
+    Deleted(i64, Box<[u8]>),
+    Complete(i64),
+}
+
+impl Line {
+    fn parse(line: &str) -> Option<Self> {
+        let (sign, rest) = line.split_at_checked(1)?;
+        if sign == "=" {
+            return rest.parse().ok().map(Self::Complete);
+        }
+        let (revision, key) = rest.split_once(' ')?;
+        let revision = revision.parse().ok()?;
+        let key = STANDARD.decode(key).ok()?.into_boxed_slice();
+        match sign {
+            "+" => Some(Self::Created(key)),
+            "-" => Some(Self::Deleted(revision, key)),
+            _ => None,
+        }
+    }
+}
+
 #[derive(Debug)]
 pub(super) struct KeysFile {
     path: PathBuf,
@@ -67,16 +94,19 @@ pub(super) struct KeysFile {
     header: String,
     /// None until the file is rewritten for the first time.
     file: Option<File>,
+    /// Whether the file has followed all changes, so that it can be marked as complete.
+    is_current: bool,
     unsaved: Vec<u8>,
     lines: usize,
 }
 
 impl KeysFile {
     pub(super) fn new(path: PathBuf, header: String) -> Self {
-        Self { path, header, file: None, unsaved: Vec::new(), lines: 0 }
+        Self { path, header, file: None, is_current: false, unsaved: Vec::new(), lines: 0 }
     }
 
-    /// The keys right before revision `next`; None if the file does not have them.
+    /// The keys right before revision `next`, and the later ones that may have been delivered. None
+    /// if the file does not reach that revision.
     pub(super) fn read(&self, next: i64) -> Option<Keys> {
         let mut lines = self.lines()?;
         let first = lines.next()?;
@@ -85,24 +115,16 @@ impl KeysFile {
             return None;
         }
         let mut keys = Keys::new();
-        for line in lines {
-            let (sign, rest) = line.split_at_checked(1)?;
-            if sign == "=" {
-                if rest.parse::<i64>().ok()? >= next - 1 {
-                    return Some(keys);
-                }
-                continue;
+        let mut is_complete = false;
+        for line in lines.map_while(|line| Line::parse(&line)) {
+            match line {
+                Line::Created(key) => _ = keys.insert(key),
+                Line::Deleted(revision, key) if revision < next => _ = keys.remove(&key),
+                Line::Deleted(..) => {}
+                Line::Complete(revision) => is_complete |= revision >= next - 1,
             }
-            let (revision, key) = rest.split_once(' ')?;
-            let key = STANDARD.decode(key).ok()?.into_boxed_slice();
-            match sign {
-                _ if revision.parse::<i64>().ok()? >= next => false,
-                "+" => keys.insert(key),
-                "-" => keys.remove(&key),
-                _ => return None,
-            };
         }
-        None
+        is_complete.then_some(keys)
     }
 
     /// The keys that interrupted runs of `--initial` may have delivered.
@@ -127,28 +149,27 @@ impl KeysFile {
     }
 
     pub(super) fn needs_rewrite(&self, keys: &Keys) -> bool {
-        self.file.is_none() || self.lines > 2 * keys.len() + MAX_OUTDATED
+        !self.is_current || self.lines > 2 * keys.len() + MAX_OUTDATED
     }
 
     /// Replaces the file with these keys as of `revision`. The cursor must already be saved at that
     /// revision.
     pub(super) fn rewrite(&mut self, keys: &Keys, revision: i64) -> Result<()> {
         self.replace(&format!("from {revision}"), keys.iter(), &format!("={revision}\n"))?;
-        let file = OpenOptions::new().append(true).open(&self.path);
-        self.file = Some(file.map_err(|error| self.save_error(&error))?);
-        self.unsaved.clear();
+        self.is_current = true;
         self.lines = keys.len();
         Ok(())
     }
 
     /// Replaces the file with the keys that `--initial` has delivered or is about to deliver.
-    pub(super) fn save_initial(&self, current: &Keys, gone: &Keys) -> Result<()> {
+    pub(super) fn save_initial(&mut self, current: &Keys, gone: &Keys) -> Result<()> {
         self.replace("initial", current.union(gone), "")
     }
 
-    /// Writes the header with `state`, a line for each key, and then `end`.
+    /// Writes the header with `state`, a line for each key, and then `end`. Later lines are
+    /// appended to the new file.
     fn replace(
-        &self,
+        &mut self,
         state: &str,
         keys: impl Iterator<Item = impl AsRef<[u8]>>,
         end: &str,
@@ -164,7 +185,30 @@ impl KeysFile {
         }
         text.extend_from_slice(end.as_bytes());
         draft.write(&text)?;
-        draft.finish()
+        draft.finish()?;
+
+        let file = OpenOptions::new().append(true).open(&self.path);
+        self.file = Some(file.map_err(|error| self.save_error(&error))?);
+        self.unsaved.clear();
+        Ok(())
+    }
+
+    /// Writes the names of keys that are about to be delivered. They are not synced, because that
+    /// would slow down each event, and they survive the end of the process anyway.
+    pub(super) fn announce<'a>(&mut self, keys: impl Iterator<Item = &'a [u8]>) -> Result<()> {
+        let Some(file) = &mut self.file else {
+            return Ok(());
+        };
+        let before = self.lines;
+        for key in keys {
+            add_line(&mut self.unsaved, '+', 0, key);
+            self.lines += 1;
+        }
+        if self.lines > before {
+            file.write_all(&self.unsaved).map_err(|error| self.save_error(&error))?;
+            self.unsaved.clear();
+        }
+        Ok(())
     }
 
     /// Adds an event that created or deleted a key.
@@ -178,7 +222,7 @@ impl KeysFile {
 
     /// Writes the added events, and marks the file as complete up to `revision`.
     pub(super) fn save(&mut self, revision: i64) -> Result<()> {
-        let Some(file) = &mut self.file else {
+        let (Some(file), true) = (&mut self.file, self.is_current) else {
             return Ok(());
         };
         self.unsaved.extend_from_slice(format!("={revision}\n").as_bytes());
@@ -190,9 +234,9 @@ impl KeysFile {
         Ok(())
     }
 
-    /// Stops appending to the file until the next `rewrite`.
-    pub(super) fn close(&mut self) {
-        self.file = None;
+    /// Records that the keys have changed without the file, which therefore needs a `rewrite`.
+    pub(super) fn outdate(&mut self) {
+        self.is_current = false;
     }
 
     fn save_error(&self, error: &io::Error) -> Error {
@@ -230,7 +274,7 @@ mod tests {
     const TEXT: &str = "head from 10\n+0 YQ==\n+0 Ygo=\n=10\n+12 Yw==\n=12\n-14 YQ==\n=15\n";
 
     #[test]
-    fn keys_are_those_before_the_next_revision() {
+    fn keys_are_those_before_the_next_revision_and_the_later_ones() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("keys");
         let mut file = KeysFile::new(path.clone(), "head".to_owned());
@@ -242,15 +286,31 @@ mod tests {
         assert_eq!(std::fs::read_to_string(&path).unwrap(), TEXT);
         for (next, expected) in [
             (10, None),
-            (11, Some(keys(&[b"a", b"b\n"]))),
-            (12, Some(keys(&[b"a", b"b\n"]))),
-            (13, Some(keys(&[b"a", b"b\n", b"c"]))),
+            (11, Some(keys(&[b"a", b"b\n", b"c"]))),
+            (14, Some(keys(&[b"a", b"b\n", b"c"]))),
+            (15, Some(keys(&[b"b\n", b"c"]))),
             (16, Some(keys(&[b"b\n", b"c"]))),
             (17, None),
         ] {
             assert_eq!(file.read(next), expected, "{next}");
         }
         assert_eq!(KeysFile::new(path, "other".to_owned()).read(11), None);
+    }
+
+    #[test]
+    fn announced_key_is_known_without_a_save() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut file = KeysFile::new(folder.path().join("keys"), "head".to_owned());
+        file.save_initial(&keys(&[b"a"]), &keys(&[])).unwrap();
+        file.announce([&b"b"[..]].into_iter()).unwrap();
+        assert_eq!(file.read_initial(), Some(keys(&[b"a", b"b"])));
+
+        file.rewrite(&keys(&[b"a"]), 10).unwrap();
+        file.add(&event(DELETE, b"a", 11));
+        file.announce([&b"a"[..], b"c"].into_iter()).unwrap();
+        assert_eq!(file.read(11), Some(keys(&[b"a", b"c"])));
+        file.save(11).unwrap();
+        assert_eq!(file.read(12), Some(keys(&[b"a", b"c"])));
     }
 
     #[test]

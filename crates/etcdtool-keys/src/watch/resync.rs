@@ -71,7 +71,7 @@ impl Resync<'_> {
     /// Moves the keys that still exist from `known` to `listed`.
     async fn list<T>(
         &self,
-        tracker: &Tracker,
+        tracker: &mut Tracker,
         has_previous_keys: bool,
         known: &mut Keys,
         listed: &mut Keys,
@@ -107,7 +107,10 @@ impl Resync<'_> {
                 events.push(Event { kv: Some(pair.into()), ..Event::default() });
             }
         };
-        let report_page = async |events| report(response(events), None).await;
+        let report_page = async |events: Vec<Event>| {
+            tracker.announce(&events)?;
+            report(response(events), None).await
+        };
         let mut end = report_pages(&mut scan, add_events, report_page).await?;
         if end.is_none() && !known.is_empty() {
             end = report(response(take_deleted(known, None, revision).collect()), None).await?;

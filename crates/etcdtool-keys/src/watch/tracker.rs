@@ -4,7 +4,7 @@
 use etcdtool_client::base::error::{Reason, ServerError, Stage};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_client::watch::{WatchRequest, WatchResponse, Watcher};
+use etcdtool_client::watch::{Event, PUT, WatchRequest, WatchResponse, Watcher};
 use etcdtool_client::{Connection, Error, Result};
 
 use super::cursor::{Cursor, CursorFile, Resumption};
@@ -26,8 +26,9 @@ pub struct Tracker {
     /// Whether the keys of `--initial` are still to be handled. The cursor is not saved until then,
     /// so that the next run begins with them again.
     pub awaits_initial_keys: bool,
-    /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that
-    /// revision was compacted before the keys could be listed.
+    /// With `--resync`, the keys that exist at the revision the watch has reached, and later ones
+    /// that may have been delivered. `None` if that revision was compacted before the keys could be
+    /// listed.
     pub(super) keys: Option<Keys>,
     /// The keys that an interrupted run of `--initial` may have delivered, and that no longer
     /// exist.
@@ -117,7 +118,7 @@ impl Tracker {
             }
         }
 
-        let gone = match &keys_file {
+        let gone = match &mut keys_file {
             Some(file) if awaits_initial_keys => note_initial_keys(file, keys.as_ref())?,
             _ => Keys::new(),
         };
@@ -140,8 +141,26 @@ impl Tracker {
         // keys are reported.
         if !is_restored {
             tracker.save()?;
+        } else if let (Some(file), Some(keys)) = (&mut tracker.keys_file, &tracker.keys) {
+            file.rewrite(keys, next - 1)?;
         }
         Ok(tracker)
+    }
+
+    /// Saves the names of the new keys among these events. Call this before delivering them, so
+    /// that the next run can report their deletion if this one is interrupted.
+    pub fn announce(&mut self, events: &[Event]) -> Result<()> {
+        let Some(file) = &mut self.keys_file else {
+            return Ok(());
+        };
+        let puts = events.iter().filter(|event| event.r#type == PUT);
+        let names = puts.filter_map(|event| Some(&*event.kv.as_ref()?.key));
+        match &mut self.keys {
+            Some(keys) => file
+                .announce(names.filter(|key| !keys.contains(*key) && keys.insert((*key).into()))),
+            // A resync has taken the keys. It rewrites the file, so duplicates do no harm.
+            None => file.announce(names),
+        }
     }
 
     /// Records that this response was shown, and with it all revisions before `next`.
@@ -196,7 +215,7 @@ impl Tracker {
         self.position.next_revision = revision + 1;
         self.is_saved = false;
         if let Some(file) = &mut self.keys_file {
-            file.close();
+            file.outdate();
         }
     }
 
@@ -237,7 +256,7 @@ impl Tracker {
 /// Saves the names of the `current` keys before any of them is delivered, so that the next run can
 /// report their deletion if this one is interrupted. Returns the keys of earlier runs that are
 /// gone.
-fn note_initial_keys(file: &KeysFile, current: Option<&Keys>) -> Result<Keys> {
+fn note_initial_keys(file: &mut KeysFile, current: Option<&Keys>) -> Result<Keys> {
     let mut gone = file.read_initial().unwrap_or_default();
     let Some(current) = current else {
         // The resync after this compaction lists all keys, but cannot tell which earlier ones are

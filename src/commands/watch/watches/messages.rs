@@ -57,6 +57,9 @@ impl Watches<'_> {
                 event.kv.as_ref().is_none_or(|kv| self.filter.accepts(&Pair::from(kv)))
             });
             let has_events = !events.is_empty();
+            if let Some(tracker) = self.trackers.get_mut(message.watch) {
+                tracker.announce(events)?;
+            }
 
             let time = self.shows_times.then_some(received);
             let shown = Shown {

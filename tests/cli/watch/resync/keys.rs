@@ -38,6 +38,33 @@ fn resync_without_its_keys_file_reports_unknown_deletes() {
     assert_eq!(json(&mut running)["deletes_known"], true);
 }
 
+#[test]
+fn key_that_a_failed_command_has_got_is_reported_as_deleted() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    for is_synthetic in [false, true] {
+        let stopped = Stopped::after(&server, &["s/old"]);
+        put(&server, "s/new", "1");
+        put(&server, "x", "1");
+        if is_synthetic {
+            compact(&server);
+        }
+        // The second run rewrites the file, and must keep the name in it.
+        for _ in 0..2 {
+            let cursor = stopped.cursor();
+            let line = resync_watch("s/", &cursor).into_iter().chain(["--", "false"]);
+            let failed = tool(&server, line).run().expect(1);
+            assert!(failed.stdout_text().contains("s/new"), "{failed}");
+        }
+
+        del(&server, "s/new");
+        put(&server, "s/old", "2");
+        compact(&server);
+        let mut running = stopped.watch(&server, "-o jsonl");
+        assert_eq!(json(&mut running)["deletes_known"], true);
+        assert_eq!(event(&mut running), json!(["delete", "s/new", "", true]));
+    }
+}
+
 /// Without the file the keys at the cursor are read from the history, until it is compacted.
 #[test]
 fn damaged_keys_file_is_rebuilt_from_history() {

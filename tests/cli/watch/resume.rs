@@ -286,3 +286,28 @@ fn quiet_watch_resumes_after_a_compaction_and_a_restart() {
     put_after_restart(&member, &[], "quiet", "second");
     expect(&mut running, &["PUT", "quiet", "second"]);
 }
+
+#[test]
+fn outage_and_its_end_are_warnings_in_json() {
+    let mut member = Member::start(&newest(), &[]);
+    member.tool(words("put k v")).run().expect(0);
+    member.tool(words("lease grant 600 --id 1e")).run().expect(0);
+    member.tool(words("put vote/1e me --lease 1e")).run().expect(0);
+    let mut running = ["watch k --rev 1 -o jsonl", "elect vote --listen -o jsonl"].map(|line| {
+        let mut running = Running::start(member.tool(words(line)));
+        running.line();
+        running
+    });
+
+    // The second outage has the same cause, and must not be skipped as a repetition.
+    for _ in 0..2 {
+        member.end(Signal::KILL);
+        for running in &mut running {
+            running.wait_for_stderr(r#"{"warning":"still waiting: "#);
+        }
+        member.restart();
+        for running in &mut running {
+            running.wait_for_stderr(r#" again"}"#);
+        }
+    }
+}

@@ -145,6 +145,16 @@ impl Reporter {
         }
     }
 
+    /// Prints a status that a script needs, too. Structured output has no statuses, so it becomes a
+    /// warning there.
+    pub(crate) fn status_in_every_format(&self, message: &str) {
+        if self.structured && self.program == Mode::Native.program() {
+            self.warn(message);
+        } else {
+            self.status(message);
+        }
+    }
+
     pub fn shows_status(&self) -> bool {
         !self.quiet && !self.structured
     }

@@ -138,7 +138,8 @@ impl<'a> Observer<'a> {
             match self.check().await? {
                 Check::Answered(leader) => {
                     if has_reported {
-                        self.connection.reporter().status("observing the election again");
+                        let reporter = self.connection.reporter();
+                        self.connection.report_recovery(reporter, "observing the election again");
                     }
                     return Ok(leader);
                 }

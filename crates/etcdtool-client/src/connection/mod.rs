@@ -442,6 +442,13 @@ impl Connection {
         messages.retain(|_, last| last.elapsed() <= REPEAT_AFTER);
         messages.insert(message.to_owned(), Instant::now()).is_none()
     }
+
+    /// Forgets the recorded messages that begin with `start`. Returns whether there were any.
+    fn forget_messages(&self, start: &str) -> bool {
+        let messages = self.shared.messages.lock();
+        let mut messages = messages.unwrap_or_else(PoisonError::into_inner);
+        messages.extract_if(|message, _| message.starts_with(start)).count() > 0
+    }
 }
 
 fn connect_locks(endpoints: &[Endpoint]) -> HashMap<String, Mutex<()>> {

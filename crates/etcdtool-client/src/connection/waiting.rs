@@ -5,6 +5,8 @@ use crate::base::Reporter;
 use crate::base::error::{Cause, DialFailure, ServerError, Stage};
 use crate::connection::Connection;
 
+const STILL_WAITING: &str = "still waiting: ";
+
 impl Connection {
     /// Prints the causes of an error that is being retried, except those printed recently.
     pub fn report_wait(&self, error: &Error) {
@@ -14,6 +16,16 @@ impl Connection {
     pub(crate) fn report_wait_to(&self, reporter: &Reporter, error: &Error) {
         for cause in self.lasting_causes(error) {
             self.report_cause(reporter, cause);
+        }
+    }
+
+    /// Prints that a stream works again. If a wait was reported, this is printed in every format,
+    /// and so is the next wait, even if it has the same cause.
+    pub(crate) fn report_recovery(&self, reporter: &Reporter, message: &str) {
+        if self.forget_messages(STILL_WAITING) {
+            reporter.status_in_every_format(message);
+        } else {
+            reporter.status(message);
         }
     }
 
@@ -34,14 +46,14 @@ impl Connection {
     }
 
     fn report_cause(&self, reporter: &Reporter, cause: &Cause) {
-        let line = format!("still waiting: {cause}");
+        let line = format!("{STILL_WAITING}{cause}");
         if !self.record_message(&line) {
             return;
         }
         if is_about_credentials(cause) {
             reporter.warn_always(&line);
         } else {
-            reporter.status(&line);
+            reporter.status_in_every_format(&line);
         }
     }
 }

@@ -173,7 +173,11 @@ impl Watcher {
     pub(super) fn connected(&mut self) {
         if self.loss.take().is_some() && self.was_connected {
             self.reconnects.fetch_add(1, Ordering::Relaxed);
-            self.log("watching again");
+            if self.policy.is_native() {
+                self.all.report_recovery(&self.reporter, "watching again");
+            } else {
+                self.log("watching again");
+            }
         }
         self.was_connected = true;
     }

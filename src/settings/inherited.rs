@@ -14,16 +14,14 @@ use serde::{Deserialize, Serialize};
 
 use super::config::ConfigFile;
 use super::contexts::address_of;
+use super::foreign_login::ForeignLogin;
 use super::options::GlobalOptions;
 use super::table::{
     self, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CERT, CLUSTER, CONFIG, CONTEXT, KEY,
-    KEY_PASSPHRASE_FILE, Kind, PASSWORD, PASSWORD_FILE, PASSWORD_STDIN, Setting, USER,
+    KEY_PASSPHRASE_FILE, Kind, PASSWORD, PASSWORD_FILE, PASSWORD_STDIN, PASSWORDS, Setting, USER,
+    WHO,
 };
 use super::{Contexts, Settings};
-
-/// The settings that say who logs in. The common name of a certificate can be the user.
-const WHO: &[&Setting] = &[USER, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CERT];
-const PASSWORDS: &[&Setting] = &[PASSWORD, PASSWORD_FILE, PASSWORD_STDIN];
 
 /// The content of the private variable. It has no secret.
 #[derive(Serialize, Deserialize)]
@@ -35,6 +33,8 @@ struct Inheritance {
     variables: BTreeMap<String, String>,
     /// The config file of the outer etcdtool.
     config: Option<String>,
+    #[serde(default)]
+    foreign_login: ForeignLogin,
 }
 
 impl Settings {
@@ -45,9 +45,11 @@ impl Settings {
         }
 
         let mut flags = BTreeMap::new();
+        let mut inherited = GlobalOptions::default();
         let mut variables = BTreeMap::new();
         for setting in table::settings().filter(|it| table::is_inherited(it)) {
             if let Some(value) = self.flag_to_pass_on(setting) {
+                inherited.settings.set(setting, &value);
                 flags.insert(setting.name.to_owned(), value);
             }
             if let Some(value) = variable(setting, environment) {
@@ -57,7 +59,8 @@ impl Settings {
 
         let config = self.contexts.file.as_deref().map(absolute_path);
         let has_flags = !flags.is_empty();
-        match serde_json::to_string(&Inheritance { flags, variables, config }) {
+        let foreign_login = ForeignLogin::find(self, &inherited, environment);
+        match serde_json::to_string(&Inheritance { flags, variables, config, foreign_login }) {
             Ok(text) if has_flags => command.env(INHERITED_FLAGS, text),
             // An outer etcdtool may have set the variable for another cluster than this one.
             _ => command.env_remove(INHERITED_FLAGS),
@@ -113,6 +116,8 @@ impl GlobalOptions {
         if self.names_own_cluster(&outer, environment) {
             return Ok(());
         }
+
+        self.foreign_variables = outer.foreign_login.variables_to_ignore(self, environment);
 
         let is_own = |setting: &&Setting| self.has_own(setting, &outer, environment);
         let has_own_login = WHO.iter().any(is_own);

@@ -9,6 +9,7 @@ mod contexts;
 mod debug;
 mod destination;
 mod domain;
+mod foreign_login;
 mod identity;
 mod inherited;
 mod merge;
@@ -108,8 +109,9 @@ impl Settings {
     pub fn resolve(options: &GlobalOptions, environment: &Environment, mode: Mode) -> Result<Self> {
         let (contexts, chosen) = Contexts::choose(options, environment, mode)?;
         let chosen = chosen.as_ref();
-        let foreign =
-            chosen.and_then(|it| other_cluster::foreign_variables(it, options, environment));
+        let foreign = chosen
+            .and_then(|it| other_cluster::foreign_variables(it, options, environment))
+            .or_else(|| other_cluster::foreign_to_lock(options));
         let mut settings = match foreign {
             Some(foreign) => {
                 let own = environment.clone().without(&foreign.names);

@@ -13,7 +13,7 @@ use super::options::GlobalOptions;
 use super::table::{self, ADDRESS, CONTEXT, DISCOVERY_SRV, ENDPOINTS, USER};
 use super::{Origin, Rank};
 
-/// The variables for a login and for TLS that belong to another cluster than the context's.
+/// The variables for a login and for TLS that belong to another cluster than the chosen one.
 pub(super) struct ForeignVariables {
     pub(super) names: Vec<String>,
     /// Says that they are ignored, and why.
@@ -60,6 +60,19 @@ pub(super) fn foreign_variables(
     );
     let conflict = replaced_user(context, &address, options, environment);
     Some(ForeignVariables { names, note, conflict })
+}
+
+/// The variables to ignore in the command of a lock, whose flags have overridden their address.
+pub(super) fn foreign_to_lock(options: &GlobalOptions) -> Option<ForeignVariables> {
+    let names = options.foreign_variables.clone();
+    if names.is_empty() {
+        return None;
+    }
+    let note = format!(
+        "the login in {} is ignored, because the variables point to a different cluster than the one that this command has inherited: give it a login of its own, or give the outer etcdtool its password with --password-file",
+        joined_with_and(&names)
+    );
+    Some(ForeignVariables { names, note, conflict: None })
 }
 
 /// The error if `ETCDTOOL_USER` is set beside `ETCDTOOL_CONTEXT`, but would be ignored because

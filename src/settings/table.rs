@@ -183,6 +183,11 @@ pub const ADDRESS: [&Setting; 3] = [ENDPOINTS, DISCOVERY_SRV, VIA];
 /// The settings that choose a cluster.
 pub const CLUSTER: [&Setting; 4] = [CONTEXT, ENDPOINTS, DISCOVERY_SRV, VIA];
 
+/// The settings that say who logs in. The common name of a certificate can be the user.
+pub(super) const WHO: &[&Setting] = &[USER, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CERT];
+
+pub(super) const PASSWORDS: &[&Setting] = &[PASSWORD, PASSWORD_FILE, PASSWORD_STDIN];
+
 /// The files whose first line is a secret.
 pub const SECRET_FILES: [&Setting; 3] = [PASSWORD_FILE, KEY_PASSPHRASE_FILE, AUTH_JWT_TOKEN_FILE];
 

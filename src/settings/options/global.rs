@@ -50,6 +50,10 @@ pub struct GlobalOptions {
     /// of an inherited context.
     #[arg(skip)]
     pub prefers_variables_for_login: bool,
+    /// In the command of `lock`, the variables that have the login of another cluster than the
+    /// inherited one.
+    #[arg(skip)]
+    pub foreign_variables: Vec<String>,
 }
 
 /// The settings given on the command line, by name.

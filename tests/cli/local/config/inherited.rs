@@ -4,8 +4,8 @@ use std::fs;
 
 use super::{Home, SERVERS};
 use crate::support::{
-    Cluster, Finished, Program, Servers, binary, count_keys, folder, newest, offline, put, tool_as,
-    words,
+    Cluster, Finished, Program, Servers, binary, calls_with_code, count_keys, folder, newest,
+    offline, put, tool_as, words,
 };
 
 static STAGING: Servers = Servers::new();
@@ -149,6 +149,39 @@ fn login_is_inherited_only_without_its_password() {
         let inner = explain(flags, before, own);
         assert_eq!(explained(&inner, "user").as_deref(), user, "{before} {own}");
         assert_eq!(explained(&inner, "password-file"), None, "{before} {own}");
+    }
+}
+
+#[test]
+fn login_of_the_variables_cluster_is_not_sent_to_the_inherited_one() {
+    let (prod, staging) = (SERVERS.newest(), Cluster::start(&newest(), 1, &[]));
+    let home = home("foreign", prod, &staging);
+    for line in ["user add root:of-staging --role root", "auth enable"] {
+        home.run(&format!("{line} --context staging")).run().expect(0);
+    }
+    fs::write(home.0.join("password"), "of-staging").unwrap();
+    let lock = format!("lock foreign --endpoints {} --user root", staging.endpoint_list());
+    let lock = format!("{lock} --password of-staging --");
+    let wrong_logins = || calls_with_code(&staging, "Authenticate", "InvalidArgument");
+
+    for address in [("ETCDTOOL_ENDPOINTS", &*prod.endpoint_list()), ("ETCDTOOL_CONTEXT", "prod")] {
+        for (password, script, code) in [
+            ("of-prod", r#""$0" put k v"#, 7),
+            ("of-prod", r#"ETCDTOOL_USER=other "$0" put k v </dev/null"#, 2),
+            ("of-prod", r#""$0" lock inner --user root:of-staging -- "$0" put k v"#, 7),
+            ("of-prod", r#"ETCDTOOL_PASSWORD=of-staging "$0" put k v"#, 0),
+            ("of-prod", r#"ETCDTOOL_PASSWORD_FILE=password "$0" put k v"#, 0),
+            ("of-prod", r#"ETCDTOOL_USER=root:of-staging "$0" put k v"#, 0),
+            ("of-prod", r#""$0" put k v --password-file password"#, 0),
+            // The variables have the lock's login, so their address is another one of its cluster.
+            ("of-staging", r#""$0" put k v"#, 0),
+        ] {
+            let program = under(&home, &lock, script).env(address.0, address.1);
+            let program = program.env("ETCDTOOL_USER", "root").env("ETCDTOOL_PASSWORD", password);
+            let done = program.without_terminal().run().expect(code);
+            assert_eq!(done.stderr_text().contains("is ignored, because"), code != 0, "{done}");
+            assert_eq!(wrong_logins(), 0, "{done}");
+        }
     }
 }
 

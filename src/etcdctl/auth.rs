@@ -7,7 +7,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::{Failure, Result};
 use crate::commands::auth::role::permission::{
-    self, Grant, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
+    self, Care, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };
 use crate::commands::auth::user::add::{AddArgs, add};
 use crate::commands::auth::user::{self, DeleteArgs, PasswdArgs, RevokeRoleArgs};
@@ -81,13 +81,13 @@ pub async fn grant_permission(args: &GrantPermissionArgs, cx: &Context) -> Resul
     args.permission_type()?;
     let mut args = args.clone();
     args.keys = checked(&args.keys)?;
-    Ok(permission::grant(&args, Grant::AsEtcdctl, cx).await?)
+    Ok(permission::grant(&args, Care::AsEtcdctl, cx).await?)
 }
 
 pub async fn revoke_permission(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {
     let mut args = args.clone();
     args.keys = checked(&args.keys)?;
-    Ok(permission::revoke(&args, cx).await?)
+    Ok(permission::revoke(&args, Care::AsEtcdctl, cx).await?)
 }
 
 /// Validates the range flags with etcdctl's messages. If the start key is empty, the range end is

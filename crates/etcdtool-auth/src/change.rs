@@ -167,13 +167,20 @@ impl Reduction<'_> {
         }
         requests.push(Request::Revoke(self.role.to_owned(), self.keys.clone()));
         requests.push(grant(self.role));
-
-        // A leftover role can hold the only copy of another permission, so it must stay then.
-        if leftover.is_some_and(|kept| kept.keys().any(|keys| keys != self.keys)) {
-            requests.push(Request::Revoke(temporary, self.keys.clone()));
-        } else {
-            requests.push(Request::DeleteRole(temporary));
-        }
+        requests.push(match leftover {
+            Some(leftover) => take_from_leftover(self.role, self.keys, leftover),
+            None => Request::DeleteRole(temporary),
+        });
         requests
+    }
+}
+
+/// The request that takes `keys` away from the temporary role of `role`, which has the permissions
+/// `leftover`. That role can hold the only copy of another permission, so it must stay then.
+pub fn take_from_leftover(role: &str, keys: &Keys, leftover: &Permissions) -> Request {
+    if leftover.keys().any(|other| other != keys) {
+        Request::Revoke(keeping_role(role), keys.clone())
+    } else {
+        Request::DeleteRole(keeping_role(role))
     }
 }

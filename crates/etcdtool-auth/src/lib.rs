@@ -48,7 +48,7 @@ fn pending_role(user: &str) -> String {
 
 /// Names the temporary role that lets the users of `role` keep their access while a permission is
 /// revoked and granted again.
-fn keeping_role(role: &str) -> String {
+pub fn keeping_role(role: &str) -> String {
     format!("{TEMPORARY}permission/{role}")
 }
 

@@ -3,7 +3,8 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::{AuthClient, Permission, RoleRevokePermissionOptions, UserAddOptions};
-use etcdtool_auth::change::{Change, Password, Reduction, Request};
+use etcdtool_auth::change::{Change, Password, Reduction, Request, take_from_leftover};
+use etcdtool_auth::{Keys, keeping_role};
 use etcdtool_client::auth;
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::{Connection, Error, Result};
@@ -41,6 +42,40 @@ pub(super) async fn finish_reduction(
     let holders = holders(reduction.role, auth).await?.users;
     let leftover = read_permissions(&reduction.temporary_role(), auth).await?;
     send_all(reduction.regrant(holders, leftover.as_ref()), connection).await
+}
+
+/// Takes `keys` away from the temporary role that an interrupted reduction of `role` has left with
+/// its users. Otherwise they would keep that access, whatever happens to `role`.
+pub(super) async fn clean_up_leftover(
+    role: &str,
+    keys: &Keys,
+    connection: &Connection,
+) -> Result<()> {
+    let temporary = keeping_role(role);
+    let read = async {
+        let auth = &mut connection.auth().await?;
+        // List the roles first, because etcd logs a warning for each role that it cannot find.
+        if !auth.role_list().await?.roles().contains(&temporary) {
+            return Ok(None);
+        }
+        read_permissions(&temporary, auth).await
+    };
+    let leftover = match read.await {
+        // An empty role is left alone, because a parallel grant may have just created it.
+        Ok(Some(leftover)) if leftover.contains_key(keys) => leftover,
+        Ok(_) => return Ok(()),
+        Err(error) => {
+            let whether = format!("an interrupted command has left the role {temporary} behind");
+            connection.reporter().warn_of_failed_check(&whether, &error);
+            return Ok(());
+        }
+    };
+    send(take_from_leftover(role, keys, &leftover), connection).await.map_err(|error| {
+        let message = format!(
+            "the users of the role {role} may still have their earlier access through the temporary role {temporary}"
+        );
+        Error::failed(message).because(&error).hint("run the same command again")
+    })
 }
 
 async fn send_all(requests: Vec<Request>, connection: &Connection) -> Result<()> {

@@ -168,6 +168,40 @@ fn lowering_reuses_a_leftover_role_and_keeps_its_other_permissions() {
     assert_eq!(permissions(server, "__etcdtool/apply/permission/mixed"), ["write key"]);
 }
 
+/// The role has lost its permission, as if a lowering had been interrupted before its last steps.
+#[test]
+fn grant_and_revocation_take_the_same_keys_from_a_leftover_role() {
+    let server = SERVERS.newest();
+    for (role, lines, code) in [
+        ("lowered", &["grant-permission {} read cfg/"][..], 0),
+        ("raised", &["grant-permission {} readwrite cfg/"], 0),
+        ("revoked", &["grant-permission {} read cfg/", "revoke-permission {} cfg/"], 0),
+        ("lost", &["revoke-permission {} cfg/"], 4),
+    ] {
+        let leftover = format!("__etcdtool/apply/permission/{role}");
+        let (last, earlier) = lines.split_last().unwrap();
+        run(server, &format!("role add {role}")).expect(0);
+        for line in earlier {
+            run(server, &format!("role {} --prefix", line.replace("{}", role))).expect(0);
+        }
+        run(server, &format!("role add {leftover}")).expect(0);
+        run(server, &format!("role grant-permission {leftover} read cfg/ --prefix")).expect(0);
+        run(server, &format!("role {} --prefix", last.replace("{}", role))).expect(code);
+        run(server, &format!("role get {leftover}")).expect(4);
+    }
+
+    let leftover = "__etcdtool/apply/permission/lost";
+    run(server, &format!("role add {leftover}")).expect(0);
+    for key in ["one", "other"] {
+        run(server, &format!("role grant-permission {leftover} read {key}")).expect(0);
+    }
+    drop_in(server, words("role grant-permission lost read one")).run().expect(0);
+    drop_in(server, words("role revoke-permission lost one")).run().expect(0);
+    assert_eq!(permissions(server, leftover).len(), 2, "etcdctl knows no temporary roles");
+    run(server, "role grant-permission lost read one").expect(0);
+    assert_eq!(permissions(server, leftover), ["read key"]);
+}
+
 #[test]
 fn role_contradictions_are_usage_errors() {
     let server = SERVERS.newest();

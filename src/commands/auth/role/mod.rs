@@ -12,7 +12,7 @@ use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
-use self::permission::{Grant, GrantPermissionArgs, RevokePermissionArgs};
+use self::permission::{Care, GrantPermissionArgs, RevokePermissionArgs};
 use super::user::output::UserListOutput;
 use super::{CONCURRENT, ROOT, connect, if_quick, with_roles};
 use crate::commands::shared::detail;
@@ -97,9 +97,11 @@ impl RoleCommand {
             Self::Get(args) => get(args, cx, printer).await,
             Self::List(args) => list(args, cx, printer).await,
             Self::GrantPermission(args) => {
-                printer.run(permission::grant(args, Grant::Checked, cx)).await
+                printer.run(permission::grant(args, Care::Checked, cx)).await
             }
-            Self::RevokePermission(args) => printer.run(permission::revoke(args, cx)).await,
+            Self::RevokePermission(args) => {
+                printer.run(permission::revoke(args, Care::Checked, cx)).await
+            }
         }
     }
 }

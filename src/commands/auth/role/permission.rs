@@ -14,9 +14,9 @@ use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
 use super::output::key_range;
+use crate::commands::auth::ROOT;
 use crate::commands::auth::definitions::read_permissions;
-use crate::commands::auth::send::finish_reduction;
-use crate::commands::auth::{ROOT, connect};
+use crate::commands::auth::send::{clean_up_leftover, finish_reduction};
 use crate::commands::shared::{git_bash, likely_mistake};
 use crate::output::DoneOutput;
 use crate::settings::context::Context;
@@ -84,17 +84,18 @@ impl GrantPermissionArgs {
     }
 }
 
-/// How much a grant does beyond its request.
+/// How much a grant or a revocation does beyond its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Grant {
-    /// Requires `--all` for every key, and removes the old access if etcd keeps it.
+pub(crate) enum Care {
+    /// Requires `--all` to grant every key, and removes old access that etcd or an interrupted grant
+    /// has left.
     Checked,
     AsEtcdctl,
 }
 
 pub(crate) async fn grant(
     args: &GrantPermissionArgs,
-    how: Grant,
+    care: Care,
     cx: &Context,
 ) -> Result<DoneOutput> {
     let permission_type = args.permission_type()?;
@@ -105,7 +106,7 @@ pub(crate) async fn grant(
     };
     let role = args.role.as_str();
     // etcd ignores the root role's permissions, so there is nothing to check.
-    let is_checked = how == Grant::Checked && role != ROOT;
+    let is_checked = care == Care::Checked && role != ROOT;
     let (key, end) = args.keys.range("'' --from-key --all")?;
     let scope = Scope::of(&key, &end);
     if matches!(scope, Scope::All) && !args.all && is_checked {
@@ -137,6 +138,9 @@ pub(crate) async fn grant(
             Box::pin(finish_reduction(&reduction, &connection.with_command_timeout())).await;
         finished.map_err(|error| unfinished(role, &error))?;
     }
+    if is_checked {
+        Box::pin(clean_up_leftover(role, &keys, &connection.with_command_timeout())).await?;
+    }
 
     let done = DoneOutput::new(response.0.header, format!("Role {role} updated"));
     Ok(done.on_terminal(format!("Role {role} is granted {} on {described}", access.name())))
@@ -160,23 +164,35 @@ fn unfinished(role: &str, error: &Error) -> Error {
     Error::failed(message).because(error).hint("run the same command again")
 }
 
-pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {
+pub(crate) async fn revoke(
+    args: &RevokePermissionArgs,
+    care: Care,
+    cx: &Context,
+) -> Result<DoneOutput> {
     let (key, end) = args.keys.range("'' --from-key")?;
     let written_key = bytes_of(&args.keys.key);
     let described = Scope::of(&key, &end).describe(&key, &end);
-    let keys = if end.is_empty() {
+    let named = if end.is_empty() {
         [b"key ", &*written_key].concat()
     } else {
         [b"range ", &*key_range(&written_key, &end)].concat()
     };
     let role = args.role.as_str();
     let suffix = format!(" is revoked from role {role}");
-    let message = [b"Permission of ", &*keys, suffix.as_bytes()].concat();
+    let message = [b"Permission of ", &*named, suffix.as_bytes()].concat();
     warn_of_root(role, cx);
+    let keys = Keys { key: key.clone(), end: end.clone() };
     let options = RoleRevokePermissionOptions::new().with_range_end(end);
-    let mut auth = connect(cx).await?;
-    let revoked = auth.role_revoke_permission(role, key, Some(options)).await;
-    match revoked.map_err(Error::from) {
+    let connection = cx.connection();
+    let mut auth = connection.auth().await?;
+    let revoked = auth.role_revoke_permission(role, key, Some(options)).await.map_err(Error::from);
+
+    // After an interrupted grant, only the temporary role may have the permission.
+    let is_gone = revoked.as_ref().err().is_none_or(|error| error.kind() == Kind::NotFound);
+    if is_gone && role != ROOT && care == Care::Checked {
+        Box::pin(clean_up_leftover(role, &keys, &connection.with_command_timeout())).await?;
+    }
+    match revoked {
         Ok(response) => {
             let done = DoneOutput::new(response.0.header, message);
             Ok(done.on_terminal(format!("Permission on {described} is revoked from role {role}")))

@@ -18,7 +18,7 @@ pub(super) fn run(bytes: &[u8]) {
                 rpc: rpc::UNKNOWN,
                 endpoint: None,
                 failure: Failure::Dial(vec![failure]),
-                second_cluster: None,
+                notes: None,
             }));
         }
     }

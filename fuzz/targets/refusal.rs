@@ -21,7 +21,7 @@ pub(super) fn run(bytes: &[u8]) {
             rpc: rpc::KNOWN[usize::from(code) % rpc::KNOWN.len()],
             endpoint: Some("a:1".to_owned()),
             failure,
-            second_cluster: None,
+            notes: None,
         }));
     }
 }

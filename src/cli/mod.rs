@@ -15,6 +15,7 @@ mod help;
 mod help_word;
 mod hints;
 mod lock_command;
+mod look_up;
 mod other_members;
 mod own_flags;
 mod parse;

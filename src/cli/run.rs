@@ -17,8 +17,8 @@ use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
 use crate::cli::{
-    self, Cli, Command, Parsed, complete, from_glob, help_word, lock_command, other_members,
-    snapshot_of_etcdctl,
+    self, Cli, Command, Parsed, complete, from_glob, help_word, lock_command, look_up,
+    other_members, snapshot_of_etcdctl,
 };
 use crate::commands::shared::line::dash_error;
 use crate::etcdctl::{self, Failure};
@@ -246,7 +246,12 @@ fn run_command(
             if cli.command.describe().prompts_before_change {
                 context.endless_connection().require_one_cluster_without_login().await?;
             }
-            cli.command.run(context, printer).await
+            match cli.command.run(context, printer).await {
+                Err(error) if called_as.is_native() => {
+                    Err(Box::pin(look_up::add_facts(error, &cli.command, context)).await)
+                }
+                outcome => outcome,
+            }
         })
     });
     printer.conclude(outcome).map_err(|error| {

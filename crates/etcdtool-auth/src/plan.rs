@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
 
@@ -325,7 +324,7 @@ impl Planner<'_> {
         };
         let user = printable(user.as_bytes());
         let message = format!("the file revokes the root role from {user}, and {reason}");
-        Err(Error::new(Kind::ConditionNotMet, message).hint(
+        Err(Error::blocked(message).hint(
             "nothing was changed: give the user the root role in the file, or use --user root",
         ))
     }

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use etcd_client::proto::PbHashKvResponse;
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::kv::HEALTH_KEY;
 use etcdtool_client::{Connection, Connector, Endpoint, Error};
 use schemars::JsonSchema;
@@ -91,7 +91,7 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
     // because that would change the exit codes of other commands.
     if error.reason().contains("auth: user not found") {
         let hint = "the client certificate's common name is not an etcd user: use another certificate, or pass --user";
-        return Some(error.hint(hint));
+        return Some(error.with_reason(Reason::PermissionDenied).hint(hint));
     }
     if error.kind() == Kind::Refused {
         return Some(error);

@@ -1,7 +1,7 @@
 //! Finds members by ID in hex, by peer URL, or by name if it is unique.
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::golang::integer::{hex_digits, hex_form};
 use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
@@ -38,7 +38,7 @@ pub fn find<'a>(members: &'a [PbMember], text: &str) -> Result<&'a PbMember> {
             if members.iter().any(|member| text.parse() == Ok(member.id)) {
                 hint += &hex_form(text);
             }
-            Err(Error::new(Kind::NotFound, message).hint(hint))
+            Err(Error::new(Kind::NotFound, message).with_reason(Reason::MemberNotFound).hint(hint))
         }
         several => {
             let hint = format!("use the ID: {}", list(several.iter().copied()));

@@ -3,7 +3,6 @@
 use clap::Args;
 use etcd_client::AuthClient;
 use etcdtool_client::auth;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::{Error, Result};
 
@@ -34,7 +33,7 @@ pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
         } else if missing.lacks_user {
             let error = "authentication was not enabled: there is no root user";
             let hint = message!("first run `{}`", Suggestion::on_cluster("user add root"));
-            return Err(Error::new(Kind::ConditionNotMet, error).hint(hint));
+            return Err(Error::blocked(error).hint(hint));
         }
         missing.grant_role(&mut auth).await?;
         cx.reporter().status("granted the root role to the root user");

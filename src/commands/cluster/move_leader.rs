@@ -4,7 +4,6 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcd_client::proto::PbMoveLeaderResponse;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::{MemberStatus, Survey, naming};
 use schemars::JsonSchema;
@@ -45,7 +44,7 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
         if let Some(problem) = blocker(target) {
             let to = naming::name(&target.member);
             let message = format!("{to} cannot become the leader: {problem}");
-            return Err(Error::new(Kind::ConditionNotMet, message));
+            return Err(Error::blocked(message));
         }
         // On a terminal, the result names both members, so the status would only repeat it.
         if !cx.reporter().is_human_readable() {

@@ -112,8 +112,7 @@ pub(super) async fn run(
             "lease was not revoked because it has keys",
             "leases were not revoked because they have keys",
         );
-        return Err(Error::new(Kind::ConditionNotMet, message)
-            .hint("use --with-keys to delete the keys too"));
+        return Err(Error::blocked(message).hint("use --with-keys to delete the keys too"));
     }
     Ok(Outcome::DONE)
 }

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::golang::integer::hex_form;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::lease;
@@ -72,12 +72,15 @@ async fn lease_of(key: &[u8], connection: &Connection) -> Result<i64> {
     // Read the value too, because with `keys_only` etcd 3.7 does not return the lease.
     let found = connection.kv().await?.get(key, None).await?.0;
     let key = printable(key);
-    let message = match found.kvs.first().map(|kv| kv.lease) {
-        None => {
-            format!("'{key}' is neither a lease ID in hex nor an existing key{}", hex_form(&key))
+    let (reason, message) = match found.kvs.first().map(|kv| kv.lease) {
+        None => (
+            Reason::KeyNotFound,
+            format!("'{key}' is neither a lease ID in hex nor an existing key{}", hex_form(&key)),
+        ),
+        Some(0) => {
+            (Reason::LeaseNotFound, format!("the key '{key}' has no lease: it does not expire"))
         }
-        Some(0) => format!("the key '{key}' has no lease: it does not expire"),
         Some(lease) => return Ok(lease),
     };
-    Err(Error::new(Kind::NotFound, message))
+    Err(Error::new(Kind::NotFound, message).with_reason(reason))
 }

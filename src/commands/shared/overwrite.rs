@@ -77,8 +77,7 @@ impl OverwriteOptions {
                 "{url} is a backup location, and in some stores an object with that name would hide the backups"
             );
             let create = Suggestion::on_cluster("backup create").arg(url);
-            return Err(Error::new(Kind::ConditionNotMet, message)
-                .hint(message!("`{}` adds a backup", create)));
+            return Err(Error::blocked(message).hint(message!("`{}` adds a backup", create)));
         }
         match size {
             None => Ok(()),

@@ -24,7 +24,7 @@ use etcdtool_keys::watch::{CursorFile, Tracker};
 
 use self::burst::Burst;
 use self::output::WatchOutput;
-use self::watches::{Watches, not_established};
+use self::watches::{Watches, not_started};
 use crate::commands::kv::shared::missing::mention_prefix_if_missing;
 use crate::output::Printer;
 use crate::settings::Format;
@@ -231,8 +231,10 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         && let Some(range) = &first
     {
         let connection = cx.endless_connection();
-        let start = deadline.limit(Box::pin(Position::ask_for(&connection, range))).await;
-        let start = start.ok_or_else(|| not_established(&deadline, None))??;
+        let start = match deadline.limit(Box::pin(Position::ask_for(&connection, range))).await {
+            Some(start) => start?,
+            None => return Err(not_started(&deadline, &connection).await),
+        };
         for request in &mut requests {
             request.revision = start.revision + 1;
         }
@@ -289,7 +291,7 @@ async fn start_trackers(
         let start =
             Box::pin(Tracker::start(cursor, args.resync, args.initial, &mut request, &connection));
         let Some(started) = deadline.limit(start).await else {
-            return Err(not_established(&deadline, None));
+            return Err(not_started(&deadline, &connection).await);
         };
         tracked.push((started?, request));
     }

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbResponseHeader;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::pattern::Pattern;
 use etcdtool_client::base::{Outcome, counted, printable};
@@ -118,7 +117,7 @@ impl WaitArgs {
             Some(_) => "has a different value",
         };
         let message = format!("timed out after {after}: '{}' {state}", printable(&key));
-        Error::new(Kind::ConditionNotMet, message)
+        Error::timed_out(message)
     }
 }
 

@@ -111,7 +111,7 @@ fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
         let tone = if color { tone } else { Tone::Plain };
         lines.replacen(label, &tone.paint(label), 1)
     };
-    let mut text = entry("", "error:", Tone::Error, error.message().into());
+    let mut text = entry("", "error:", Tone::Error, error.headline().into());
     for cause in error.causes() {
         text += &entry("  ", "cause:", Tone::Heading, cause.to_string().into());
     }

@@ -447,6 +447,13 @@ fn client_certificate_common_name_is_the_user() {
             let stderr = stderr_of(get_as(name, ""), 7);
             assert!(stderr.contains(words), "{stderr}");
         }
+        // etcd has the same words for a missing caller and for a missing guest.
+        for line in ["user get guest", "user get stranger", "user list"] {
+            let stderr = stderr_of(run_as("stranger", &format!("{line} -o json")), 7);
+            let error: serde_json::Value = serde_json::from_str(&stderr).unwrap();
+            assert_eq!(error["reason"], "permission_denied", "{line}: {stderr}");
+            assert!(error["message"].as_str().unwrap().contains("'stranger'"), "{line}: {stderr}");
+        }
         run_as("guest", "ping").run().expect(0);
         let missing = run_as("stranger", "ping -o plain").run().expect(7);
         assert!(missing.stdout_text().contains("there is no user 'stranger'"), "{missing}");

@@ -49,16 +49,16 @@ fn errors_have_message_cause_and_hint() {
     error: no endpoint could be reached
       cause: connect at 127.0.0.1:[port]: connection refused, nothing is listening there
       hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
-    {"code":3,"kind":"unreachable","reason":null,"stage":"connect","endpoint":"127.0.0.1:[port]","message":"no endpoint could be reached","causes":[{"stage":"connect","endpoint":"127.0.0.1:[port]","message":"connection refused, nothing is listening there"}],"hint":"check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there"}
+    {"code":3,"kind":"unreachable","reason":"unreachable","stage":"connect","endpoint":"127.0.0.1:[port]","message":"no endpoint could be reached","causes":[{"stage":"connect","endpoint":"127.0.0.1:[port]","message":"connection refused, nothing is listening there"}],"hint":"check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there"}
     "#);
-    insta::assert_snapshot!(shown(server, "get a --rev 999999999"), @r#"
+    insta::assert_snapshot!(shown(server, "count a --rev 999999999"), @r#"
     code: 1
     --- stdout
     --- stderr
-    error: reading keys failed
+    error: revision 999999999 does not exist yet
       cause: server refusal at http://127.0.0.1:[port]: required revision is a future revision
       hint: use an earlier revision
-    {"code":1,"kind":"failed","reason":"future_revision","stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"reading keys failed","causes":[{"stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"required revision is a future revision"}],"hint":"use an earlier revision"}
+    {"code":1,"kind":"failed","reason":"future_revision","stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"revision 999999999 does not exist yet","causes":[{"stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"required revision is a future revision"}],"hint":"use an earlier revision"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --endpoints ftp://a"), @r#"
     code: 2
@@ -82,7 +82,7 @@ fn errors_have_message_cause_and_hint() {
     --- stdout
     --- stderr
     error: not written, because the condition did not hold: 'a' doesn't exist
-    {"code":5,"kind":"condition_not_met","reason":null,"stage":null,"endpoint":null,"message":"not written, because the condition did not hold: 'a' doesn't exist","causes":[],"hint":null}
+    {"code":5,"kind":"condition_not_met","reason":"comparison_failed","stage":null,"endpoint":null,"message":"not written, because the condition did not hold: 'a' doesn't exist","causes":[],"hint":null}
     "#);
 }
 

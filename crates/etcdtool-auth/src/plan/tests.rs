@@ -1,5 +1,7 @@
 use std::assert_matches;
 
+use etcdtool_client::base::error::Kind;
+
 use super::*;
 use crate::AuthFile;
 use crate::change::Request;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::to_hex;
 use etcdtool_client::{Error, Result};
 use object_store::multipart::PartId;
@@ -152,7 +152,7 @@ impl Upload {
 
     fn exists(&self) -> Error {
         let message = format!("{} already exists", self.bucket.url());
-        Error::new(Kind::ConditionNotMet, message)
+        Error::new(Kind::ConditionNotMet, message).with_reason(Reason::AlreadyExists)
     }
 
     async fn send_part(&mut self) -> Result<()> {

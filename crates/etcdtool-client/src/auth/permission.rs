@@ -6,7 +6,7 @@ use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint};
 use tonic::Status;
 
-use crate::base::error::{Kind, ServerError, Stage};
+use crate::base::error::{Kind, Reason, ServerError, Stage};
 use crate::base::{printable, some_of};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
@@ -92,37 +92,43 @@ struct LeaderRequest {
     name: Vec<u8>,
 }
 
-fn needs(rpc: Rpc, message: &[u8]) -> String {
-    let field = match rpc.path.strip_prefix("/etcdserverpb.KV/") {
-        Some("Range" | "RangeStream") => 1,
-        Some("Put") => 2,
-        Some("DeleteRange") => 3,
-        Some("Txn") => 4,
-        _ if rpc == rpc::LEASE_LEASES => return "read the keys of all leases".to_owned(),
-        _ if rpc == rpc::LEASE_TIME_TO_LIVE => {
-            return "read all keys attached to the lease".to_owned();
-        }
-        _ if rpc.path.starts_with("/etcdserverpb.Lease/") => {
-            return "write all keys attached to the lease".to_owned();
-        }
-        _ if LEADER_REQUESTS.contains(&rpc.path) => {
-            let election = LeaderRequest::decode(message).unwrap_or_default();
-            return to_read(&KeyRange::prefix([&*election.name, b"/"].concat()));
-        }
-        _ => return format!("do this: {} needs the root role", rpc.doing),
+/// Decodes a request that reads or changes keys as an operation of a transaction, so that callers
+/// can treat all of them alike.
+pub(crate) fn as_operation(rpc: Rpc, message: &[u8]) -> Option<PbTxnRequestOp> {
+    let field = match rpc.path.strip_prefix("/etcdserverpb.KV/")? {
+        "Range" | "RangeStream" => 1,
+        "Put" => 2,
+        "DeleteRange" => 3,
+        "Txn" => 4,
+        _ => return None,
     };
-
-    let mut needs = Vec::new();
-    // Wrap the request as a transaction operation to decode it, because etcd-client has a public
-    // type only for those.
     let mut bytes = Vec::new();
     encode_key(field, WireType::LengthDelimited, &mut bytes);
     encode_varint(message.len() as u64, &mut bytes);
     bytes.extend_from_slice(message);
-    if let Ok(operation) = PbTxnRequestOp::decode(bytes.as_slice()) {
-        add_operation(&operation, &mut needs);
-    }
+    PbTxnRequestOp::decode(bytes.as_slice()).ok()
+}
 
+fn needs(rpc: Rpc, message: &[u8]) -> String {
+    if rpc == rpc::LEASE_LEASES {
+        return "read the keys of all leases".to_owned();
+    }
+    if rpc == rpc::LEASE_TIME_TO_LIVE {
+        return "read all keys attached to the lease".to_owned();
+    }
+    if rpc.path.starts_with("/etcdserverpb.Lease/") {
+        return "write all keys attached to the lease".to_owned();
+    }
+    if LEADER_REQUESTS.contains(&rpc.path) {
+        let election = LeaderRequest::decode(message).unwrap_or_default();
+        return to_read(&KeyRange::prefix([&*election.name, b"/"].concat()));
+    }
+    let Some(operation) = as_operation(rpc, message) else {
+        return format!("do this: {} needs the root role", rpc.doing);
+    };
+
+    let mut needs = Vec::new();
+    add_operation(&operation, &mut needs);
     needs.dedup();
     match needs.as_slice() {
         [need] => need.clone(),
@@ -174,7 +180,7 @@ pub(crate) fn to_read(range: &KeyRange) -> String {
     format!("read {}", keys(range.key(), range.end().unwrap_or_default()))
 }
 
-fn keys(key: &[u8], end: &[u8]) -> String {
+pub(crate) fn keys(key: &[u8], end: &[u8]) -> String {
     let range = KeyRange::between(key, end);
     let from = printable(key);
     let to = printable(end);
@@ -205,6 +211,7 @@ pub fn denied_keys(
         is_destination: settings.is_destination,
     };
     Error::new(Kind::Refused, failed)
+        .with_reason(Reason::PermissionDenied)
         .cause(Stage::Authentication, endpoint, denied.reason())
         .hint(denied.hint())
 }

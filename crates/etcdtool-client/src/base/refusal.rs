@@ -1,6 +1,6 @@
 //! Refuses a change whose danger is known, unless `--force` is given.
 
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::{Error, Result};
 use crate::base::{Message, Reporter};
 
 /// A danger that a command has found in the data before its first change.
@@ -24,7 +24,7 @@ impl Refusal {
             reporter.warn_always_once(&self.danger);
             return Ok(());
         }
-        let error = Error::new(Kind::ConditionNotMet, self.danger).hint(self.remedy);
+        let error = Error::blocked(self.danger).hint(self.remedy);
         Err(error.add_hint("to go ahead anyway, add --force"))
     }
 }

@@ -19,9 +19,15 @@ pub enum ServerError {
     UserNotFound,
     UserExists,
     RoleExists,
+    RoleNotFound,
+    RoleNotGranted,
+    PermissionNotGranted,
     RootLacksRole,
+    /// The change would lock root out, or the range of a permission is empty.
+    InvalidAuthChange,
     LeaseNotFound,
     LeaseExists,
+    KeyNotFound,
     EmptyKey,
     DuplicateKey,
     Compacted,
@@ -34,12 +40,23 @@ pub enum ServerError {
     TooManyRequests,
     /// A membership change was refused because too few members are connected.
     UnhealthyCluster,
+    TooFewStartedMembers,
+    TooManyLearners,
+    MemberNotFound,
     /// A member already has the peer URL, or the ID that etcd derives from it.
     MemberExists,
     /// The learner cannot be promoted yet.
     LearnerBehind,
     /// The member is a learner, which refuses most calls.
     Learner,
+    /// The version is malformed, or is not the one before the cluster's.
+    InvalidDowngrade,
+    DowngradeInProgress,
+    NoDowngrade,
+    /// An election of clients has no candidate.
+    NobodyElected,
+    /// The candidate does not lead its election.
+    NotElected,
     /// The member has just started.
     NotCapable,
     ProposalDropped,

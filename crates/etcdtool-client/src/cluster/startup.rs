@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Cause, DialFailure, Kind};
+use crate::base::error::{Cause, DialFailure, Kind, Reason};
 use crate::connection::Connection;
 use crate::connection::member_state::MemberState;
 use crate::maintenance;
@@ -85,7 +85,7 @@ async fn reason_to_wait(
 }
 
 fn no_leader() -> Error {
-    Error::new(Kind::Unreachable, "the member has no leader")
+    Error::new(Kind::Unreachable, "the member has no leader").with_reason(Reason::NoQuorum)
 }
 
 /// Whether the error may go away once the server has started. A rejection, such as an untrusted

@@ -192,7 +192,7 @@ impl CallError {
             rpc: header(session::CALL).map_or(rpc, rpc::of_path),
             endpoint: header(session::ENDPOINT).map(str::to_owned),
             failure,
-            second_cluster: None,
+            notes: None,
         }
     }
 }

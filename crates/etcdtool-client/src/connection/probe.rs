@@ -6,7 +6,7 @@ use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
 use http::HeaderValue;
 use prost::Message;
 
-use crate::base::error::ServerError;
+use crate::base::error::{Error, ServerError};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
@@ -45,6 +45,13 @@ impl Connection {
             Some(Err(error)) => error.is_refusal() && !error.is(ServerError::NoLeader),
             None => false,
         }
+    }
+
+    /// The refusal of the connected member, if it reports in time that it has no leader.
+    pub async fn missing_leader(&self, within: Duration) -> Option<Error> {
+        let status = self.ask_connected::<PbStatusResponse>(rpc::STATUS_WITH_LEADER, within).await;
+        let error = status?.err().filter(|error| error.is(ServerError::NoLeader))?;
+        Some(Error::from(*error))
     }
 
     /// The status of the connected member.

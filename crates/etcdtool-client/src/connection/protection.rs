@@ -6,7 +6,7 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 
 use crate::base::Reporter;
-use crate::base::error::{Kind, Stage};
+use crate::base::error::{Kind, Reason, Stage};
 use crate::base::printable;
 use crate::base::prompt;
 use crate::{Error, Result};
@@ -81,7 +81,7 @@ impl Protection {
             );
             return Err(match typed.trim() {
                 "" => Error::declined(message),
-                _ => Error::new(Kind::ConditionNotMet, message),
+                _ => Error::new(Kind::ConditionNotMet, message).with_reason(Reason::Declined),
             });
         }
         let _ = self.since.set(Instant::now());

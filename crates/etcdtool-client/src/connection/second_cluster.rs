@@ -23,7 +23,7 @@ const FOR_ARGUMENT: &[(&str, &str)] = &[
 ];
 
 #[derive(Clone, Debug)]
-pub struct SecondCluster {
+pub(crate) struct SecondCluster {
     /// Whether the cluster is a destination, whose flags begin with `--dest-`.
     pub is_destination: bool,
     /// The flags that reach this cluster. Suggested commands would otherwise go to the first one.

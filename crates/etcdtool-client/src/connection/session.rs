@@ -23,7 +23,7 @@ use tower::Service;
 
 use crate::Error;
 use crate::base::Reporter;
-use crate::base::error::Stage;
+use crate::base::error::{Reason, Stage};
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call_log::CallLog;
 use crate::connection::cluster_id::ExpectedCluster;
@@ -291,7 +291,7 @@ impl Session {
     }
 
     fn error(&self, rpc: Rpc, failure: Failure) -> CallError {
-        CallError { rpc, endpoint: Some(self.endpoint.clone()), failure, second_cluster: None }
+        CallError { endpoint: Some(self.endpoint.clone()), ..CallError::local(rpc, failure) }
     }
 
     pub(crate) fn timeout(&self, rpc: Rpc, deadline: Deadline, sent: bool) -> CallError {
@@ -313,7 +313,8 @@ fn is_unprocessed(error: &hyper::Error) -> bool {
 
 pub(crate) fn too_large(rpc: Rpc) -> Error {
     let reason = "the request is larger than --max-request-bytes";
-    Error::failed(format!("{} failed", rpc.doing)).cause(Stage::Settings, None, reason).hint(
+    let error = Error::failed(format!("{} failed", rpc.doing)).with_reason(Reason::TooLarge);
+    error.cause(Stage::Settings, None, reason).hint(
         "nothing was sent; increase --max-request-bytes, or remove it to use the server's limit",
     )
 }

@@ -13,6 +13,8 @@ mod nesting;
 mod range;
 mod request;
 
+use etcd_client::proto::PbTxnResponse;
+
 pub use self::batch::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
 pub use self::key_range::KeyRange;
 pub use self::key_value::KeyValue;
@@ -51,4 +53,10 @@ pub async fn read_from_majority(connection: &Connection) -> Result<()> {
         Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
         Ok(()) | Err(_) => Ok(()),
     }
+}
+
+/// The revision that the connected member has applied. The call needs no permission.
+pub async fn applied_revision(connection: &Connection) -> Result<i64> {
+    let response: PbTxnResponse = connection.call(rpc::TERM, ()).await?;
+    Ok(response.header.map_or(0, |header| header.revision))
 }

@@ -28,6 +28,7 @@ pub fn new_id() -> Result<i64> {
 
 pub fn no_such_lease(id: i64) -> Error {
     Error::new(Kind::NotFound, format!("no such lease: {}", hex_id(id)))
+        .with_headline(crate::headline::no_lease(id))
         .with_reason(Reason::LeaseNotFound)
         .hint("it has expired, or never existed")
 }

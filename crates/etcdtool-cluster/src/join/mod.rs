@@ -13,7 +13,6 @@ use etcd_client::proto::PbMember;
 
 pub use self::listener::ClosedPeerPort;
 pub use self::settings::{Change, Settings};
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::{Error, Result};
 
@@ -73,7 +72,7 @@ impl Facts<'_> {
         peer_urls::check_unused(self.urls, others)?;
         if at_urls.is_none() && self.has_settings_of_another_cluster() && !self.is_forced {
             let message = "none of the members listed in the settings belong to this cluster; nothing was changed";
-            return Err(Error::new(Kind::ConditionNotMet, message)
+            return Err(Error::blocked(message)
                 .hint("check --endpoints; if they are right, add a current member to initial-cluster in the settings"));
         }
         let data = match self.files {
@@ -101,7 +100,7 @@ impl Facts<'_> {
             ([_], Some(_)) | ([_, _, ..], _) => {
                 let name = printable(self.name.as_bytes());
                 let message = format!("the cluster has several members for {name}");
-                Err(Error::new(Kind::ConditionNotMet, message)
+                Err(Error::blocked(message)
                     .hint("remove the old members with 'member remove' first"))
             }
         }
@@ -218,7 +217,7 @@ impl Facts<'_> {
     /// another one.
     fn other_member(&self, reason: &str, files: &MemberFiles) -> Error {
         let name = printable(self.name.as_bytes());
-        let error = Error::new(Kind::ConditionNotMet, format!("{reason}; nothing was changed"))
+        let error = Error::blocked(format!("{reason}; nothing was changed"))
             .hint(format!("run the command on {name}'s machine, with that member's --data-dir"));
         let Some(ids) = files.ids.filter(|ids| ids.cluster != self.cluster_id) else {
             return error;

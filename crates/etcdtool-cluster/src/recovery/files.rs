@@ -8,7 +8,6 @@ use etcd_files::{
     Action, Alarm, Backend, FileError, LogContent, LogEntry, MappedFile, Member, Operation, Request,
 };
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Reporter, Suggestion, message, printable, to_hex};
 use etcdtool_client::cluster::Minor;
 use etcdtool_client::maintenance::AlarmKind;
@@ -72,7 +71,7 @@ impl SurvivorFiles {
         let (last_index, damage) = usable_end(&log, &applied);
         if damage.is_some() && has_received_database(data_dir, applied.index) {
             let message = "the member was stopped while it was receiving the leader's database";
-            return Err(Error::new(Kind::ConditionNotMet, message)
+            return Err(Error::blocked(message)
                 .hint("run the member for a minute, stop it, and repeat this command"));
         }
         if log.last_index < applied.index && damage.is_none() {
@@ -202,8 +201,7 @@ fn read_database(
     let shown = data_dir.display();
     if InPlace::is_interrupted(data_dir) {
         let message = format!("a replacement of the data in {shown} was interrupted");
-        return Err(Error::new(Kind::ConditionNotMet, message)
-            .hint("run the interrupted --in-place command again"));
+        return Err(Error::blocked(message).hint("run the interrupted --in-place command again"));
     }
     if path.metadata().is_err_and(|it| it.kind() == ErrorKind::NotFound) {
         let error = Error::usage(format!("{shown} has no etcd database"));

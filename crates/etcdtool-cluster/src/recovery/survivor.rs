@@ -242,7 +242,7 @@ fn check_one_timeline(survivors: &[Survivor]) -> Result<()> {
         if let Some(other) = survivors.iter().find(|other| one.contradicts(other)) {
             let message =
                 format!("{} and {} have different timelines", describe(one), describe(other));
-            return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+            return Err(Error::blocked(message).hint(message!(
                 "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each; recover the right one, and do not pass the other one as an argument",
                 Suggestion::local("ls --from")
             )));

@@ -4,7 +4,6 @@ use std::collections::{BTreeSet, btree_map};
 use std::iter::Peekable;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Refusal, printable, shell_bytes};
 use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
@@ -65,7 +64,7 @@ impl Plan {
         }
         let message =
             format!("nothing was written: the sources differ from {} with a lease", self.leased);
-        Err(Error::new(Kind::ConditionNotMet, message).hint(
+        Err(Error::blocked(message).hint(
             "a key with a lease belongs to a running program: remove it from the sources, or add --skip-leased",
         ))
     }

@@ -9,7 +9,6 @@ use etcdtool_backups::catalog::{BackupName, Catalog};
 use etcdtool_backups::changes::{ChangeListing, ChosenBackup, Lineage};
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::{Address, Origin, Storage, find_origin, newest_backup};
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable, shell_word, time};
 use etcdtool_client::kv::{KeyRange, Pair};
 use etcdtool_client::watch::PUT;
@@ -177,7 +176,7 @@ impl LaterChanges {
         );
         let location = self.location.to_string();
         let history = Suggestion::on_cluster("history").operand(key);
-        Error::new(Kind::ConditionNotMet, message).hint(message!(
+        Error::blocked(message).hint(message!(
             "`{}` lists its values; to restore one of those states, replace --from with --backups {} and --rev or --at; to restore the snapshot anyway, use --from {}",
             history.words("--backups").arg(&location),
             shell_word(&location),

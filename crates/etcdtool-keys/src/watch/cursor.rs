@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{Draft, Locked};
 use etcdtool_client::cluster::{Break, Continuity, Position, Witness};
 use etcdtool_client::kv::KeyRange;
@@ -108,7 +108,7 @@ impl CursorFile {
         Draft::beside(path)?;
         let file = Locked::take(path).map_err(|failure| match failure.error {
             Some(error) => unusable(&failure.lock, &error.to_string()),
-            None => Error::new(Kind::ConditionNotMet, "another process is using this cursor")
+            None => Error::blocked("another process is using this cursor")
                 .local_cause(format!("{} is locked", failure.lock.display()))
                 .hint("each watch needs its own cursor file"),
         })?;
@@ -257,7 +257,7 @@ mod tests {
         ] {
             std::fs::write(&path, text).unwrap();
             let error = CursorFile::open(&path, &range).unwrap_err();
-            assert_eq!(error.kind(), Kind::Usage, "{text}");
+            assert_eq!(error.kind(), etcdtool_client::base::error::Kind::Usage, "{text}");
         }
     }
 }

@@ -160,7 +160,7 @@ impl Passwords<'_> {
             (true, Some(_)) => return Ok(PasswordCheck::MayDiffer),
             (false, None) => return Ok(PasswordCheck::Matches),
         };
-        Err(Error::new(Kind::ConditionNotMet, message).hint(
+        Err(Error::blocked(message).hint(
             "nothing was changed: correct the file, or delete the user and apply the file again",
         ))
     }
@@ -197,7 +197,7 @@ async fn check_hashes_are_supported(cx: &Context) -> Result<()> {
         },
     };
     let message = format!("password_hash needs etcd 3.5 or later on every member, but {reason}");
-    Err(Error::new(Kind::ConditionNotMet, message).hint(
+    Err(Error::blocked(message).hint(
         "nothing was changed: etcd 3.4 would set an empty password; use password_file or password_env",
     ))
 }

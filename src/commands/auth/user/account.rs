@@ -6,10 +6,10 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserGetResponse};
 use etcd_client::{AuthClient, Permission, PermissionType};
-use etcdtool_client::base::error::{Kind, Reason};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::{Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::KeyRange;
-use etcdtool_client::{Error, Result};
+use etcdtool_client::{Error, Result, headline};
 
 use super::output::{UserDetailOutput, UserGetOutput};
 use crate::commands::auth::role::output::RoleGetOutput;
@@ -110,7 +110,7 @@ impl Account {
         if if_found(auth.user_get(user).await)?.is_some() {
             let error =
                 etcdtool_client::refusal("cannot add the user", None, "user name already exists");
-            return Err(error.hint(message!(
+            return Err(error.with_headline(headline::existing_user(user)).hint(message!(
                 "use `{}` or `{}` to change its access",
                 Suggestion::on_cluster("user grant-role"),
                 Suggestion::on_cluster("role grant-permission")
@@ -167,7 +167,9 @@ impl Account {
             // without permissions.
             if role != ROOT {
                 let message = format!("no such role: {}", printable(role.as_bytes()));
-                return Err(Error::new(Kind::NotFound, message).hint(message!(
+                let error = Error::new(Kind::NotFound, message)
+                    .with_server_error(ServerError::RoleNotFound);
+                return Err(error.with_headline(headline::no_role(role)).hint(message!(
                     "`{}` shows the roles; --read, --write and --readwrite create one for the user",
                     Suggestion::on_cluster("role list")
                 )));

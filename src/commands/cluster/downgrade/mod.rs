@@ -191,7 +191,7 @@ fn refuse_repeated(survey: &Survey, target: &str) -> Result<()> {
         return Ok(());
     }
     let message = format!("the downgrade to {target} is already enabled");
-    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+    Err(Error::blocked(message).hint(message!(
         "replace the etcd binary on each member, one at a time; `{}` cancels the downgrade",
         Suggestion::on_cluster("downgrade cancel")
     )))
@@ -209,7 +209,7 @@ fn refuse_without_conversion(survey: &Survey) -> Result<()> {
         "etcd {} cannot be downgraded with this command: its members would not start again",
         old.version
     );
-    Err(Error::new(Kind::ConditionNotMet, message).hint(WAY_TO_3_4))
+    Err(Error::blocked(message).hint(WAY_TO_3_4))
 }
 
 /// Fails if a member does not respond, because members convert their data only once all of them
@@ -226,7 +226,7 @@ fn refuse_missing_members(survey: &Survey) -> Result<()> {
     }
     let message = format!("no response from {}", missing.join(", "));
     let hint = "a downgrade needs all members: start those that are down, or add the addresses of the unreachable ones to --endpoints";
-    Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
+    Err(Error::blocked(message).hint(hint))
 }
 
 /// How long members may take to convert their data, which they usually do within 10 seconds.
@@ -264,7 +264,7 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
                 "replace a member's etcd binary only when `{}` shows storage version {target}",
                 Suggestion::on_cluster("downgrade status")
             );
-            return Err(Error::new(Kind::ConditionNotMet, message).hint(hint));
+            return Err(Error::timed_out(message).hint(hint));
         }
         sleep(PAUSE).await;
     }

@@ -154,7 +154,8 @@ impl ChangeOptions {
     fn check_addition(self, plan: &MembershipPlan, cx: &Context) -> Result<()> {
         match plan.addition_refusal() {
             Some(refusal) => {
-                let reason = plan.has_name_in_use().then_some(Reason::AlreadyExists);
+                let reason =
+                    if plan.has_name_in_use() { Reason::AlreadyExists } else { Reason::Blocked };
                 refusal
                     .unless_forced(self.force, cx.reporter())
                     .map_err(|it| it.with_reason(reason))
@@ -311,7 +312,7 @@ fn check_refusal(plan: &MembershipPlan) -> Result<()> {
         return Ok(());
     };
     let message = format!("refused to {}: {refusal}", plan.headline());
-    Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()))
+    Err(Error::blocked(message).hint(plan.advice()))
 }
 
 /// Finds the member of a confirmed change in a later survey. It uses the ID, because the name can

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, Refusal, Suggestion, message, printable};
 use etcdtool_client::{Connection, Error, Result};
@@ -201,7 +201,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
             // name, so the lookup can fail; the caller reports that.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
                 let message = "the learner did not start in time";
-                Err(Error::new(Kind::ConditionNotMet, message).hint(
+                Err(Error::timed_out(message).hint(
                     "check that its etcd is listening at its peer URLs; by default, etcd listens only on localhost (see --listen-peer-urls)",
                 ))
             } else {
@@ -239,6 +239,7 @@ async fn promote_when_ready(
             Err(error) if is_behind(&error) => {
                 let message = "waiting for the learner to catch up";
                 if !waiting.pause(message, &advice, cx).await {
+                    let error = error.with_reason(waiting.is_on().then_some(Reason::TimedOut));
                     return (Err(error), connection);
                 }
             }

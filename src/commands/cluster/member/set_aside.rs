@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::MappedFile;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable, time};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety::{self, Blocker};
@@ -167,7 +166,7 @@ pub(super) fn move_aside(plan: &SetAsidePlan, files: &MemberFiles, cx: &Context)
     // Check again, because a supervisor may have started etcd meanwhile.
     if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
         let message = format!("etcd has started on {}", shown(&files.data_dir));
-        let error = Error::new(Kind::ConditionNotMet, message);
+        let error = Error::blocked(message);
         return Err(error.hint("stop it, and make sure that nothing restarts it"));
     }
     // Print the undo command before the first rename, because a run after an interruption knows
@@ -181,7 +180,7 @@ pub(super) fn move_aside(plan: &SetAsidePlan, files: &MemberFiles, cx: &Context)
 
 pub(super) fn refusal(blocker: Blocker) -> Error {
     let message = format!("nothing was moved: {}", blocker.reason);
-    Error::new(Kind::ConditionNotMet, message).hint(blocker.next)
+    Error::blocked(message).hint(blocker.next)
 }
 
 pub(super) fn shown(path: &Path) -> String {

@@ -68,7 +68,7 @@ impl<'a> Handover<'a> {
             candidates(survey).max_by_key(|it| (it.is_healthy(), index(it), Reverse(it.member.id)));
         let target = best.ok_or_else(|| {
             let message = "no other voter is healthy, so no other member can become the leader";
-            Error::new(Kind::ConditionNotMet, message)
+            Error::blocked(message)
         })?;
         Ok(Self { leader, target })
     }
@@ -124,7 +124,7 @@ impl<'a> Handover<'a> {
             let name = naming::name(&self.target.member);
             let message =
                 format!("the leader accepted the request, but {name} is not the leader yet");
-            Err(Error::new(Kind::ConditionNotMet, message))
+            Err(Error::timed_out(message))
         })
     }
 

@@ -1,6 +1,6 @@
 //! Decides whether the source of `copy` and `rename` is one key or a prefix.
 
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
@@ -49,7 +49,8 @@ pub(super) async fn count(request: &mut CopyRequest, cx: &Context) -> Result<Sel
     let name = printable(from);
     let mut keys = request.count(request.source_keys()).await?;
     if request.is_exact && keys == 0 {
-        return Err(Error::new(Kind::NotFound, format!("no such key: '{name}'")));
+        return Err(Error::new(Kind::NotFound, format!("no such key: '{name}'"))
+            .with_reason(Reason::KeyNotFound));
     }
 
     let exists = async |key: &[u8]| Ok::<_, Error>(request.count(KeyRange::single(key)).await? > 0);

@@ -2,7 +2,7 @@
 //! transactions, unless they have changed since.
 
 use etcd_client::proto::{PbDeleteResponse, PbResponseHeader};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, Progress, Unit, counted};
 use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, Write};
 use etcdtool_client::{Connection, Error, Result};
@@ -115,7 +115,7 @@ async fn delete(
             "other clients have changed them"
         };
         let message = format!("deleted: {deleted}; {keys} not deleted, because {cause}");
-        return Err(Error::new(Kind::ConditionNotMet, message));
+        return Err(Error::new(Kind::ConditionNotMet, message).with_reason(Reason::Conflict));
     }
 
     let mut output = DelOutput::from(PbDeleteResponse {

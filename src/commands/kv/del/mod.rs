@@ -7,7 +7,7 @@ pub mod output;
 use clap::Args;
 use etcd_client::proto::{PbDeleteResponse, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{CompareOp, TxnOp};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{MAX_LISTED_KEYS, Outcome, counted};
 use etcdtool_client::kv::{Compare, CompareTarget, DeleteRequest, GetRequest, KeyRange};
 use etcdtool_client::rpc::{self, Rpc};
@@ -373,7 +373,9 @@ async fn delete_confirmed(
 fn changed_since_prompt() -> Error {
     let message =
         "nothing was deleted: keys in the range were written after the confirmation prompt";
-    Error::new(Kind::ConditionNotMet, message).hint("run the same command again")
+    Error::new(Kind::ConditionNotMet, message)
+        .with_reason(Reason::Conflict)
+        .hint("run the same command again")
 }
 
 async fn count(connection: &Connection, range: &KeyRange) -> Result<PbRangeResponse> {

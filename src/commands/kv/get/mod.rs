@@ -5,7 +5,7 @@ pub mod output;
 mod terminal;
 
 use clap::Args;
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::golang::{boolean, integer};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
@@ -363,7 +363,7 @@ async fn report_missing(
     if count < each.len() {
         let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
         if args.requires_each() {
-            return Err(Error::new(Kind::NotFound, message));
+            return Err(Error::new(Kind::NotFound, message).with_reason(Reason::KeyNotFound));
         }
         cx.reporter().status(&message);
         return Ok(Outcome::DONE);
@@ -371,7 +371,8 @@ async fn report_missing(
 
     let none = count == 0;
     if none && args.exit_code {
-        return Err(Error::new(Kind::NotFound, missing::nothing_in(&request.range)));
+        let message = missing::nothing_in(&request.range);
+        return Err(Error::new(Kind::NotFound, message).with_reason(Reason::KeyNotFound));
     }
     if none && printer.audience().is_person() {
         cx.reporter().status(&missing::nothing_in(&request.range));

@@ -1,10 +1,10 @@
 //! `put --dry-run`: the change of the key's value and of its lease.
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::PutRequest;
-use etcdtool_client::{Error, Result};
+use etcdtool_client::{Error, Result, headline};
 use etcdtool_keys::KeyChange;
 use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::kubernetes::BrokenObjects;
@@ -37,7 +37,8 @@ pub(super) async fn run(
     let old = connection.kv().await?.get(key, None).await?.0.kvs.pop();
     if old.is_none() && (request.ignore_value || request.ignore_lease) {
         let message = format!("no such key: '{}'", printable(key));
-        return Err(Error::new(Kind::NotFound, message));
+        let error = Error::new(Kind::NotFound, message).with_reason(Reason::KeyNotFound);
+        return Err(error.with_headline(headline::no_key(key)));
     }
 
     if let Some(old) = &old

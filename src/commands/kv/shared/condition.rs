@@ -120,6 +120,7 @@ pub(crate) fn not_met(key: &[u8], present: Option<&Present>, done: &str) -> Erro
         None => format!("'{key}' doesn't exist"),
     };
     let message = format!("not {done}, because the condition did not hold: {why}");
-    let reason = present.is_some_and(|it| it.must_be_absent).then_some(Reason::AlreadyExists);
+    let exists = present.is_some_and(|it| it.must_be_absent);
+    let reason = if exists { Reason::AlreadyExists } else { Reason::ComparisonFailed };
     Error::new(Kind::ConditionNotMet, message).with_reason(reason)
 }

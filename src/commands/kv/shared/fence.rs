@@ -8,7 +8,7 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseOp, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{Compare, CompareOp, Txn, TxnOp};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::concurrency::lease_of_key;
 use etcdtool_client::kv;
@@ -158,5 +158,6 @@ fn key_of(read: PbResponseOp) -> Option<PbKeyValue> {
 
 fn not_held(problem: &str) -> Error {
     Error::new(Kind::ConditionNotMet, format!("nothing was changed: {problem}"))
+        .with_reason(Reason::LockNotHeld)
         .hint("a lock key has the form NAME/LEASE_ID; in the command that lock runs, use --fence \"$ETCD_LOCK_KEY\"")
 }

@@ -43,13 +43,11 @@ pub fn check_stats(stats: &ImportStats, is_preview: bool) -> Result<()> {
         } else {
             format!("{} not written", counted(stats.failed, "line was", "lines were"))
         };
-        let kind = if stats.denied == stats.failed && stats.written == 0 {
-            Kind::Refused
-        } else {
-            Kind::Failed
-        };
+        if stats.denied == stats.failed && stats.written == 0 {
+            return Err(Error::new(Kind::Refused, message).with_reason(Reason::PermissionDenied));
+        }
         let reason = (stats.without_lease == stats.failed).then_some(Reason::LeaseNotFound);
-        return Err(Error::new(kind, message).with_reason(reason));
+        return Err(Error::failed(message).with_reason(reason));
     }
     if stats.conflicts > 0 {
         let keys = counted(stats.conflicts, "key was", "keys were");

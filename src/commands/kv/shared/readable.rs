@@ -1,7 +1,7 @@
 //! `get --readable`: the keys that the user may read.
 
 use etcd_client::{Permission, PermissionType};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Connection, Error, Result, auth};
@@ -33,7 +33,7 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     if requests.is_empty() {
         let user = printable(user.as_bytes());
         let message = format!("the user '{user}' may not read any of these keys");
-        return Err(Error::new(Kind::Refused, message));
+        return Err(Error::new(Kind::Refused, message).with_reason(Reason::PermissionDenied));
     }
     Ok(requests)
 }

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use etcd_client::LeaderKey;
 use etcd_client::proto::{PbLeaderResponse, PbPutResponse, PbRangeResponse};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, env};
+use etcdtool_client::base::{Outcome, env, printable};
 use etcdtool_client::concurrency::{self, Observer};
 use etcdtool_client::lease::lease_id;
 use etcdtool_client::watch::RetryPolicy;
@@ -78,7 +78,15 @@ pub(super) async fn proclaim(
     })?;
     let connection = cx.connection();
     connection.require_one_cluster().await?;
-    let header = concurrency::proclaim(&connection, leader, proposal).await?;
+    let header = concurrency::proclaim(&connection, leader, proposal).await.map_err(|error| {
+        if !error.is(ServerError::NotElected) {
+            return error;
+        }
+        error.with_headline(format!(
+            "this command no longer leads the election '{}'",
+            printable(name)
+        ))
+    })?;
     printer.print(&PutOutput::from(PbPutResponse { header, prev_kv: None }))?;
     Ok(Outcome::DONE)
 }

@@ -106,13 +106,13 @@ impl Claim<'_> {
 
     pub(super) async fn acquire(&self, session: &mut Session) -> Result<QueueEntry> {
         session.connection().require_one_cluster().await?;
-        session.open(self.requested_ttl()).await?;
+        session.open(self.requested_ttl()).await.map_err(|error| self.named_in(error))?;
         let session = &*session;
 
         // NotFound can only refer to this claim's own lease or key, so report the lease as lost.
         let explain = |error: Error| match error.kind() {
             Kind::NotFound => self.lost_while_waiting(&error),
-            _ => error,
+            _ => self.named_in(error),
         };
         let joined = concurrency::join(session, &self.name, &self.value).await;
         let mut place = joined.map_err(explain)?;
@@ -150,6 +150,16 @@ impl Claim<'_> {
             () = timeout => return Err(self.still_held(&holder)),
         }
         Ok(place)
+    }
+
+    /// Names the claim in a refusal by etcd, which would only mention a transaction or a lease.
+    fn named_in(&self, error: Error) -> Error {
+        match error.server_error() {
+            None | Some(ServerError::Kine) => error,
+            // Keep a first line that already names something, such as a failed login.
+            Some(_) if error.headline() != error.message() => error,
+            Some(_) => error.with_headline(format!("cannot acquire the {self}")),
+        }
     }
 
     /// The error when `--wait` is over. `holder` names the client that has the claim.

@@ -108,21 +108,23 @@ async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
         _ => {
             let found = lease::time_to_live(connection, lease, false).await;
             let has_ended = found.is_ok_and(|it| it.ttl < 0);
-            Err(not_held(token).with_reason(has_ended.then_some(Reason::LeaseNotFound)))
+            Err(not_held(token, has_ended.then_some(Reason::LeaseNotFound)))
         }
     }
 }
 
 fn explain(token: &[u8], error: Error) -> Error {
     match error.kind() {
-        Kind::NotFound => not_held(token).with_reason(error.reason_code()),
+        Kind::NotFound => not_held(token, error.reason_code()),
         _ => error,
     }
 }
 
-fn not_held(token: &[u8]) -> Error {
+fn not_held(token: &[u8], reason: Option<Reason>) -> Error {
     let message = format!("the lock '{}' is no longer held", printable(token));
-    Error::new(Kind::NotFound, message).hint("another client may hold it by now")
+    Error::new(Kind::NotFound, message)
+        .with_reason(reason.unwrap_or(Reason::LockNotHeld))
+        .hint("another client may hold it by now")
 }
 
 /// The output of `lock --detach` and `lock --renew`.

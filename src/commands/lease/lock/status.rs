@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use etcd_client::proto::PbKeyValue;
 use etcd_client::{SortOrder, SortTarget};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
 use etcdtool_client::{Connection, Error, Result, lease};
@@ -52,7 +52,7 @@ async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
     let found = scan.gather().await?;
     if found.kvs.is_empty() {
         let message = format!("the lock '{}' is not held", printable(name));
-        return Err(Error::new(Kind::NotFound, message));
+        return Err(Error::new(Kind::NotFound, message).with_reason(Reason::LockNotHeld));
     }
     if found.more {
         let warning = format!("only the first {MAX_SHOWN} of {} keys are shown", found.count);

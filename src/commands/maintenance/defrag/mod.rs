@@ -231,7 +231,7 @@ pub(in crate::commands) fn no_answer(targets: &DefragTargets, message: &str) -> 
 /// Adds a member's error to `error` as a cause.
 fn add(error: Error, (name, other): &(String, Error)) -> Error {
     match other.causes() {
-        [] => error.cause(Stage::Connect, Some(name.clone()), other.message()),
+        [] => error.cause(Stage::Connect, Some(name.clone()), other.message()).because(other),
         _ => error.because(other),
     }
 }

@@ -195,5 +195,5 @@ fn too_slow(name: &str, took: Duration, limit: Duration) -> Error {
     let message =
         format!("it took {}, longer than {}", readable_duration(took), go_duration(limit));
     let name = Some(name.to_owned());
-    Error::new(Kind::ConditionNotMet, "too slow").cause(Stage::Timeout, name, message)
+    Error::timed_out("too slow").cause(Stage::Timeout, name, message)
 }

@@ -57,6 +57,7 @@ impl Watches<'_> {
             format!("use --resync to list the keys, report the changes and continue, or {restart}")
         };
         Error::failed("the watch ended")
+            .with_headline(format!("the watch ended, because revision {next} has been compacted"))
             .with_reason(Reason::Compacted)
             .cause(Stage::ServerRefusal, self.watcher.endpoint(), cause)
             .hint(hint)

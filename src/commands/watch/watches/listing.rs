@@ -123,6 +123,7 @@ fn compacted(revision: i64, is_filtered: bool) -> Error {
         "use --resync to continue after a compaction"
     };
     Error::failed("the watch ended")
+        .with_headline(format!("the watch ended, because revision {revision} has been compacted"))
         .with_reason(Reason::Compacted)
         .cause(Stage::ServerRefusal, None, cause)
         .hint(hint)

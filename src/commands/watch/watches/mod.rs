@@ -24,7 +24,7 @@ use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 use self::commands::Finished;
 use self::listing::Listing;
 use self::queue::Queue;
-pub(super) use self::timeout::not_established;
+pub(super) use self::timeout::not_started;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{Signal, SpareSentinel};
 use etcdtool_client::watch::{RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher};

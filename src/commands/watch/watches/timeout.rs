@@ -7,7 +7,7 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Deadline, Error, Result};
+use etcdtool_client::{Connection, Deadline, Error, Result};
 use futures_util::StreamExt;
 
 use super::{End, Watches};
@@ -121,7 +121,7 @@ impl Watches<'_> {
         // Newer events only cause a warning, because some are always waiting beside a busy writer.
         if lacks_history && self.reads_history && !self.has_cursor() {
             let message = "the timeout expired while events from before the start of the watch were still waiting";
-            return Ok(Err(Error::new(Kind::ConditionNotMet, message).hint(WITHOUT_CURSOR)));
+            return Ok(Err(Error::timed_out(message).hint(WITHOUT_CURSOR)));
         }
         if has_backlog || is_behind {
             let advice = if self.has_cursor() {
@@ -182,12 +182,18 @@ impl Watches<'_> {
     }
 }
 
+/// The error if the time is up before the watch could read where to start.
+pub(in crate::commands::watch) async fn not_started(
+    deadline: &Deadline,
+    connection: &Connection,
+) -> Error {
+    let failure = Box::pin(connection.missing_leader(connection.side_timeout(ROUND))).await;
+    not_established(deadline, failure)
+}
+
 /// The error if no member serves the watch when the time is up, with the last failure if there was
 /// one.
-pub(in crate::commands::watch) fn not_established(
-    deadline: &Deadline,
-    failure: Option<Error>,
-) -> Error {
+fn not_established(deadline: &Deadline, failure: Option<Error>) -> Error {
     let after = go_duration(deadline.allowed());
     let message =
         format!("timed out after {after} without a working watch: changes may have been missed");

@@ -59,7 +59,7 @@ fn user_add_changes_nothing_if_the_access_would_differ() {
         ("used", "--readwrite used/", 5, "has other permissions"),
         ("used", "--read used/ --read more/", 5, "other users have it"),
         ("wide", "--read wide/", 5, "has other permissions"),
-        ("typo", "--read typo/ --role wied", 4, "no such role: wied"),
+        ("typo", "--read typo/ --role wied", 4, "'wied'"),
         ("unset", "--readwrite ''", 2, "the prefix is empty"),
         ("root", "--read a/", 2, "always has all permissions"),
     ] {

@@ -1,9 +1,12 @@
 //! `reason` in a JSON error: a cause has the same word in every command.
 
-use serde_json::{Value, json};
+use rustix::process::Signal;
+use serde_json::json;
 
 use super::report;
-use crate::support::{Cluster, Program, newest, run, tool, words};
+use crate::support::{
+    Cluster, Program, free_url, newest, run, signal, tool, versions, wait_for, words,
+};
 
 fn json_tool(server: &Cluster, line: &str) -> Program {
     tool(server, ["-o", "json"].into_iter().chain(words(line)))
@@ -19,6 +22,167 @@ fn assert_reasons(server: &Cluster, cases: &[(&str, &str, &str)]) {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Runs each line, and compares its exit code and its reason. The error's message must contain each
+/// of the subjects, which are separated by spaces. A `<` separates a line from its standard input.
+fn assert_failures(server: &Cluster, cases: &[(i32, &str, &str, &str)]) {
+    let mut wrong = Vec::new();
+    for (code, reason, subjects, line) in cases {
+        let (line, stdin) = line.split_once(" < ").unwrap_or((line, ""));
+        let failed = json_tool(server, line).stdin(stdin).run();
+        let last_line = failed.stderr_text().lines().next_back().unwrap_or_default();
+        let error: serde_json::Value = serde_json::from_str(last_line).unwrap_or_default();
+        let message = error["message"].as_str().unwrap_or_default();
+        let names_all = words(subjects).all(|subject| message.contains(subject));
+        if failed.code != *code || error["reason"] != *reason || !names_all {
+            wrong.push(format!("expected {code}, {reason} and {subjects:?}: {failed}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+fn hint_of(server: &Cluster, line: &str) -> String {
+    report(&json_tool(server, line).run())["hint"].as_str().unwrap_or_default().to_owned()
+}
+
+#[test]
+fn failures_about_keys_leases_and_locks_name_their_subject() {
+    for version in versions() {
+        let server = Cluster::start(&version, 1, &[]);
+        let folder = tempfile::tempdir().unwrap();
+        let snapshot = folder.path().join("s.db").display().to_string();
+        for _ in 0..20 {
+            run(&server, "put k 1").expect(0);
+        }
+        for line in ["compaction 15", "lease grant 600 --id 77", "put leased 1 --lease 77"] {
+            run(&server, line).expect(0);
+        }
+        run(&server, &format!("snapshot save {snapshot}")).expect(0);
+        let large = format!("put big < {}", "x".repeat(1_700_000));
+        let many = format!("txn < \n{}\n\n", "get k\n".repeat(200));
+        #[rustfmt::skip]
+        assert_failures(&server, &[
+            (1, "future_revision", "100", "get k --rev 100"),
+            (1, "future_revision", "100", "compaction 100"),
+            (1, "compacted", "12", "get k --rev 12"),
+            (1, "compacted", "12", "compaction 12"),
+            (1, "compacted", "12", "watch k --rev 12"),
+            (1, "compacted", "12", "txn < \nget k --rev 12\n\n\n"),
+            (1, "too_large", "'big' MB", &large),
+            (1, "too_large", "", &many),
+            (1, "already_exists", "0077", "lease grant 60 --id 77"),
+            (4, "key_not_found", "'absent'", "put absent --ignore-value"),
+            (4, "key_not_found", "'absent'", "put absent --ignore-value --dry-run"),
+            (4, "key_not_found", "'absent'", "get absent --exit-code"),
+            (4, "key_not_found", "", "get --each k absent --exit-code"),
+            (4, "key_not_found", "'nokey'", "lease timetolive nokey"),
+            (4, "lease_not_found", "'k'", "lease timetolive k"),
+            (4, "lease_not_found", "1234", "put k v --lease 1234"),
+            (4, "lease_not_found", "1234", "lease revoke 1234"),
+            (4, "lease_not_found", "1234", "lease timetolive 1234"),
+            (4, "lease_not_found", "1234", "txn < \nput a b --lease 1234\n\n\n"),
+            (4, "lock_not_held", "'free'", "lock free --status"),
+            (4, "lock_not_held", "free/77", "lock --renew free/77"),
+            (4, "lock_not_held", "free/77", "lock --release free/77"),
+            (4, "lock_not_held", "'primary'", "elect primary --leader"),
+            (5, "lock_not_held", "free/1234", "put k 2 --fence free/1234"),
+            (5, "comparison_failed", "'k'", "put k 2 --if-value 9"),
+            (5, "comparison_failed", "'k'", "del k --if-value 9"),
+            (5, "timed_out", "'absent'", "wait absent --timeout 100ms"),
+            (5, "already_exists", "s.db", &format!("snapshot save {snapshot} --no-overwrite")),
+            (5, "blocked", "root", "auth enable"),
+            (5, "blocked", "", "move-leader"),
+            (4, "member_not_found", "'m9'", "member remove m9"),
+            (4, "member_not_found", "'m9'", "move-leader m9"),
+        ]);
+        for line in ["get k --rev 100", "compaction 12"] {
+            assert!(hint_of(&server, line).contains("revision is 22"), "{line}");
+        }
+
+        // etcd does not say which of the two leases is missing.
+        let two = "\nput a 1 --lease 77\nput b 1 --lease 1234\n\n\n";
+        let failed = report(&json_tool(&server, "txn").stdin(two).run().expect(4));
+        assert!(!failed["message"].as_str().unwrap().contains("0000"), "{failed}");
+    }
+}
+
+#[test]
+fn failures_about_users_and_logins_name_their_subject() {
+    for version in versions() {
+        let server = Cluster::start(&version, 1, &["--etcd-arg=--bcrypt-cost=4"]);
+        for line in ["user add alice:pw", "user add root:pw --role root", "role add readers"] {
+            run(&server, line).expect(0);
+        }
+        #[rustfmt::skip]
+        assert_failures(&server, &[
+            (4, "user_not_found", "'bob'", "user get bob"),
+            (4, "user_not_found", "'bob'", "user delete bob"),
+            (4, "user_not_found", "'bob'", "user passwd bob --new-password-stdin < pw"),
+            (4, "user_not_found", "'bob'", "user grant-role bob readers"),
+            (4, "role_not_found", "'nope'", "user grant-role alice nope"),
+            (4, "role_not_found", "'nope'", "user add bob:pw --role nope"),
+            (4, "role_not_found", "'nope'", "role get nope"),
+            (4, "role_not_found", "'nope'", "role grant-permission nope read a"),
+            (4, "not_granted", "'alice' 'readers'", "user revoke-role alice readers"),
+            (4, "not_granted", "'readers' 'app/'", "role revoke-permission readers app/ --prefix"),
+            (1, "already_exists", "'alice'", "user add alice:pw"),
+            (1, "already_exists", "'alice'", "user add alice:pw --role readers"),
+            (1, "already_exists", "'readers'", "role add readers"),
+        ]);
+        assert!(hint_of(&server, "user get alise").contains("'alice'"));
+        assert!(hint_of(&server, "role delete reader").contains("'readers'"));
+        assert!(hint_of(&server, "role delete zzz").contains("role list"));
+
+        run(&server, "auth enable").expect(0);
+        for line in ["get k", "user list", "watch k", "defrag", "lock job --detach --ttl 5"] {
+            #[rustfmt::skip]
+            assert_failures(&server, &[
+                (7, "login_required", "", line),
+                (7, "login_failed", "", &format!("{line} --user alice:wrong")),
+                (7, "permission_denied", "", &format!("{line} --user alice:pw")),
+            ]);
+        }
+        #[rustfmt::skip]
+        assert_failures(&server, &[
+            (7, "login_failed", "'alice'", "get k --user alice:wrong"),
+            (7, "login_failed", "'alice'", "lock job --user alice:wrong -- true"),
+            (7, "permission_denied", "'job'", "lock job --user alice:pw -- true"),
+            (7, "permission_denied", "'primary'", "elect primary me --user alice:pw"),
+            (7, "permission_denied", "'alice'", "get k --readable --user alice:pw"),
+        ]);
+    }
+}
+
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn failures_of_a_cluster_have_their_words() {
+    let cluster = Cluster::start(&newest(), 3, &[]);
+    run(&cluster, "move-leader m1").expect(0);
+    signal(cluster.pids[2], Signal::KILL);
+    wait_for("m3 to be gone", || run(&cluster, "move-leader m3").code == 5);
+    #[rustfmt::skip]
+    assert_failures(&cluster, &[
+        (5, "blocked", "m2", "member remove m2"),
+        (5, "blocked", "m3", "move-leader m3"),
+        (5, "blocked", "m4", &format!("member add m4 --peer-urls {}", free_url())),
+        (5, "blocked", "", "downgrade enable 3.6"),
+    ]);
+
+    signal(cluster.pids[1], Signal::KILL);
+    let has_leader = || run(&cluster, "move-leader m1 --command-timeout 1s").code == 0;
+    wait_for("m1 to step down", || !has_leader());
+    let lines = ["get k", "member list", "watch k --timeout 1s", "watch k --initial --timeout 1s"];
+    for line in lines {
+        assert_failures(&cluster, &[(3, "no_quorum", "", line)]);
+    }
+
+    assert_failures(&cluster, &[(3, "no_quorum", "", "get k --wait-for-server 1s")]);
+
+    signal(cluster.pids[0], Signal::KILL);
+    for line in lines.into_iter().chain(["put k v", "defrag", "lock job -- true"]) {
+        assert_failures(&cluster, &[(3, "unreachable", "", line)]);
+    }
 }
 
 #[test]
@@ -91,8 +255,6 @@ fn existing_object_missing_lease_and_held_lock_have_their_words() {
         ("lock_held", "lock job --wait 0 --detach --ttl 5", ""),
         ("lock_held", "elect job me --wait 0", ""),
     ]);
-    let other = json_tool(&server, "put a 2 --if-value 3").run().expect(5);
-    assert_eq!(report(&other)["reason"], Value::Null);
 }
 
 #[test]

@@ -112,6 +112,22 @@ pub enum Subject {
     CutOffLogin,
 }
 
+/// A first line that names the subject of an error, such as "there is no user 'bob'". Only the
+/// final report prints it: warnings, the `error` fields of outputs and etcdctl's texts are built
+/// from the message.
+#[derive(Clone, Debug)]
+pub struct Headline {
+    pub text: String,
+    /// The user or role that does not exist, so that a similar name can be suggested.
+    pub missing_name: Option<String>,
+}
+
+impl From<String> for Headline {
+    fn from(text: String) -> Self {
+        Self { text: shortened(text), missing_name: None }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct Error(Box<Inner>);
 
@@ -119,6 +135,7 @@ pub struct Error(Box<Inner>);
 struct Inner {
     kind: Kind,
     message: String,
+    headline: Option<Headline>,
     causes: Vec<Cause>,
     server_error: Option<ServerError>,
     reason: Option<Reason>,
@@ -143,6 +160,7 @@ impl Error {
         Self(Box::new(Inner {
             kind,
             message: shortened(message.into()),
+            headline: None,
             causes: Vec::new(),
             server_error: None,
             reason: None,
@@ -166,6 +184,16 @@ impl Error {
 
     pub fn failed(message: impl Into<String>) -> Self {
         Self::new(Kind::Failed, message)
+    }
+
+    /// An error for a change that one of our checks has stopped.
+    pub fn blocked(message: impl Into<String>) -> Self {
+        Self::new(Kind::ConditionNotMet, message).with_reason(Reason::Blocked)
+    }
+
+    /// An error for a wait that has reached its time limit.
+    pub fn timed_out(message: impl Into<String>) -> Self {
+        Self::new(Kind::ConditionNotMet, message).with_reason(Reason::TimedOut)
     }
 
     /// An error for a prompt that the user declined before anything was changed.
@@ -249,6 +277,17 @@ impl Error {
     }
 
     #[must_use]
+    pub fn with_headline(mut self, headline: impl Into<Headline>) -> Self {
+        self.0.headline = Some(headline.into());
+        self
+    }
+
+    /// The user or role that the headline reports as missing.
+    pub fn missing_name(&self) -> Option<&str> {
+        self.0.headline.as_ref()?.missing_name.as_deref()
+    }
+
+    #[must_use]
     pub fn with_subject(mut self, subject: Subject) -> Self {
         self.0.subject = Some(subject);
         self
@@ -262,6 +301,9 @@ impl Error {
     #[must_use]
     pub fn about(mut self, what: &str) -> Self {
         self.0.message = format!("{what}: {}", self.0.message);
+        if let Some(headline) = &mut self.0.headline {
+            headline.text = format!("{what}: {}", headline.text);
+        }
         self
     }
 

@@ -69,19 +69,24 @@ impl Error {
         })
     }
 
+    /// The first line of the final report.
+    pub fn headline(&self) -> &str {
+        self.0.headline.as_ref().map_or(&self.0.message, |headline| &headline.text)
+    }
+
     /// The form that structured output prints on stderr.
     pub fn report(&self, flags: &ConnectionFlags) -> Report<'_> {
         let first = self.0.causes.first();
         Report {
             code: self.exit_code(),
             kind: self.0.kind,
-            reason: self.0.reason,
+            reason: Reason::for_report(self),
             // A usage error without a cause is about the settings.
             stage: first
                 .map(|cause| cause.stage)
                 .or((self.0.kind == Kind::Usage).then_some(Stage::Settings)),
             endpoint: first.and_then(|cause| cause.endpoint.as_deref()),
-            message: &self.0.message,
+            message: self.headline(),
             causes: &self.0.causes,
             hint: self.hint_message().map(|hint| hint.render(flags)),
         }

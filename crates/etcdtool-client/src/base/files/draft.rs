@@ -8,7 +8,7 @@ use tempfile::TempPath;
 
 use super::links::behind_links;
 use super::private::{folder_of, private};
-use crate::base::error::{Error, Kind, Result, Stage, system_reason};
+use crate::base::error::{Error, Kind, Reason, Result, Stage, system_reason};
 
 /// A temporary file that becomes the target when finished. It is private to its owner, and removed
 /// when dropped.
@@ -152,7 +152,7 @@ impl Draft {
 /// The error for an existing file that must not be replaced.
 pub fn exists(target: &Path) -> Error {
     let message = format!("{} exists, and was not replaced", target.display());
-    Error::new(Kind::ConditionNotMet, message)
+    Error::new(Kind::ConditionNotMet, message).with_reason(Reason::AlreadyExists)
 }
 
 /// Calls `make` with random names next to `destination` until one is free.

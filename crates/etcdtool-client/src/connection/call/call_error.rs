@@ -6,7 +6,7 @@ use std::time::Duration;
 use tonic::{Code, Status};
 
 use crate::Error;
-use crate::base::error::ServerError;
+use crate::base::error::{Headline, ServerError};
 use crate::base::{no_response_within, printable};
 use crate::connection::call::denied::Denied;
 use crate::connection::cluster_id::WrongCluster;
@@ -56,14 +56,23 @@ pub struct CallError {
     /// The endpoint as the user wrote it; `None` if no endpoint was reached.
     pub endpoint: Option<String>,
     pub failure: Failure,
+    /// Boxed, because the result of every call has room for this error.
+    pub notes: Option<Box<Notes>>,
+}
+
+/// What the user's error should say beyond the failure itself.
+#[derive(Clone, Debug, Default)]
+pub struct Notes {
     /// Set if the call went to a command's second cluster.
-    pub second_cluster: Option<Box<SecondCluster>>,
+    pub(crate) second_cluster: Option<SecondCluster>,
+    /// Set if the request shows what the server has refused.
+    pub(crate) headline: Option<Headline>,
 }
 
 impl CallError {
     /// An error that occurred before any endpoint was reached.
     pub(crate) fn local(rpc: Rpc, failure: Failure) -> Self {
-        Self { rpc, endpoint: None, failure, second_cluster: None }
+        Self { rpc, endpoint: None, failure, notes: None }
     }
 
     pub fn server_error(&self) -> Option<ServerError> {

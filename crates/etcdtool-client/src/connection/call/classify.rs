@@ -2,9 +2,9 @@
 
 use tonic::{Code, Status};
 
-use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
+use super::call_error::{CallError, Failure, Notes, TOO_LARGE, is_server_timeout, refuses_request};
 use crate::Error;
-use crate::base::error::{Kind, ServerError, Stage, Subject};
+use crate::base::error::{Kind, Reason, ServerError, Stage, Subject};
 use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
 use crate::connection::member_id::WrongMember;
 use crate::connection::member_state::MemberState;
@@ -42,7 +42,8 @@ impl From<CallError> for Error {
     fn from(error: CallError) -> Self {
         let is_cut_off = is_cut_off(&error);
         let lacks_user = error.is(ServerError::NoUser);
-        let CallError { rpc, endpoint, failure, second_cluster } = error;
+        let CallError { rpc, endpoint, failure, notes } = error;
+        let Notes { second_cluster, headline } = *notes.unwrap_or_default();
         let failed = format!("{} failed", rpc.doing);
         let error =
             match failure {
@@ -113,6 +114,10 @@ impl From<CallError> for Error {
                 Failure::Status(status) => refused(rpc, failed, endpoint, &status),
             };
         let error = if rpc == rpc::AUTHENTICATE { of_login(error, is_cut_off) } else { error };
+        let error = match headline {
+            Some(headline) => error.with_headline(headline),
+            None => error,
+        };
 
         match (second_cluster, error.hint_message()) {
             (Some(cluster), Some(hint)) => {
@@ -202,6 +207,7 @@ pub fn refusal(failed: &str, endpoint: Option<String>, message: &str) -> Error {
 fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) -> Error {
     let message = status.message();
     let known = known(&failed, endpoint.as_deref(), message, rpc.path);
+    let is_unknown = known.is_none();
     let error = match (known, status.code()) {
         (Some(error), _) => error,
         // The server timed out, but the cluster may still commit the request, so treat it as
@@ -219,7 +225,14 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
         }
         _ => Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message)),
     };
-    error.with_server_error(refusals::identify(message)).etcdctl_message(go_message(rpc, status))
+    let error = error
+        .with_server_error(refusals::identify(message))
+        .etcdctl_message(go_message(rpc, status));
+    // A stream also ends with errors that say nothing about the quorum.
+    if is_unknown && !is_server_timeout(status) && error.kind() == Kind::Unreachable {
+        return error.with_reason(Reason::Unreachable);
+    }
+    error
 }
 
 /// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's

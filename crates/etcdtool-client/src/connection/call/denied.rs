@@ -45,7 +45,7 @@ impl DeniedUser {
     }
 
     /// The name, with its source and the roles in parentheses.
-    fn description(&self) -> String {
+    pub(super) fn description(&self) -> String {
         let mut details = Vec::new();
         if self.is_certificate {
             details.push("the client certificate's common name".to_owned());

@@ -5,6 +5,7 @@ pub(crate) mod call_error;
 pub(crate) mod classify;
 mod connecting;
 pub(crate) mod denied;
+pub mod headline;
 mod heavy_read;
 pub(crate) mod retry;
 pub(crate) mod slow_call;
@@ -27,7 +28,7 @@ use tonic::body::Body;
 use tower::Service;
 
 use self::attempts::{Attempts, Endpoints, Members, Rules};
-use self::call_error::{CallError, Failure};
+use self::call_error::{CallError, Failure, Notes};
 use self::heavy_read::HeavyRead;
 use crate::Error;
 use crate::base::error::ServerError;
@@ -114,7 +115,10 @@ impl Connection {
         match self.adapt_to_kine(rpc, &body, Box::pin(send)).await {
             Err(error) if self.is_native() => {
                 let mut error = self.explain_denial(error, &body).await;
-                error.second_cluster = self.shared.settings.second_cluster().map(Box::new);
+                error.notes = Some(Box::new(Notes {
+                    second_cluster: self.shared.settings.second_cluster(),
+                    headline: headline::of(&error, &body),
+                }));
                 Err(error)
             }
             answer => answer,

@@ -10,6 +10,7 @@ use tokio::time::{Instant, sleep};
 use tonic::Code;
 
 use crate::base::error::ServerError;
+use crate::base::printable;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
@@ -86,6 +87,12 @@ pub(crate) async fn authenticate(
     match session.ask(rpc::AUTHENTICATE, request, None, deadline).await {
         Ok(PbAuthenticateResponse { token, .. }) => Ok(Some(token.into())),
         Err(error) if error.is(ServerError::AuthDisabled) => Ok(None),
-        Err(error) => Err(*error),
+        Err(mut error) => {
+            if error.is(ServerError::WrongPassword) || error.is(ServerError::NoPassword) {
+                let text = format!("cannot log in as '{}'", printable(name.as_bytes()));
+                error.notes.get_or_insert_default().headline = Some(text.into());
+            }
+            Err(*error)
+        }
     }
 }

@@ -8,7 +8,7 @@ use prost::Message;
 
 use super::Result;
 use crate::Error;
-use crate::base::error::Kind;
+use crate::base::error::{Kind, Reason};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
@@ -80,6 +80,6 @@ impl Connection {
             Kind::ConditionNotMet,
             "the key was not written: another client keeps changing it",
         );
-        Err(CallError::local(rpc::PUT, Failure::Local(error)))
+        Err(CallError::local(rpc::PUT, Failure::Local(error.with_reason(Reason::Conflict))))
     }
 }

@@ -146,7 +146,7 @@ impl RangeAnswer {
     }
 
     fn error(&self, failure: Failure) -> CallError {
-        CallError { rpc: self.rpc, endpoint: self.endpoint.clone(), failure, second_cluster: None }
+        CallError { endpoint: self.endpoint.clone(), ..CallError::local(self.rpc, failure) }
     }
 }
 

@@ -89,13 +89,13 @@ impl Watcher {
     }
 
     /// The cluster's revision, if one member serves all watches and applies that revision before
-    /// `within` has passed. The error is the failure of the read.
+    /// `within` has passed. The error is the failure of the read, or the member's lack of a leader.
     pub async fn current_revision(&self, within: Duration) -> Option<Result<i64>> {
         let watch = self.watches.iter().flatten().next()?;
         let check = async {
             // Check this member first, because the read could fail over to another one.
             if !self.is_confirmed() || !self.connection.has_leader(within).await {
-                return None;
+                return self.connection.missing_leader(within).await.map(Err);
             }
             let header = super::now(&self.connection, &watch.request.range).await;
             Some(header.map(|header| header.revision))

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
 
@@ -68,5 +67,5 @@ fn other_member(own: &str, given: &str) -> Error {
 
 fn refusal(reason: &str) -> Error {
     let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
-    Error::new(Kind::ConditionNotMet, message)
+    Error::blocked(message)
 }

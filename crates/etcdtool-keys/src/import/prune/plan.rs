@@ -1,6 +1,5 @@
 //! The rules of `import --prune`: its prefix, its refusals and its warnings.
 
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Refusal, counted, printable};
 use etcdtool_client::{Error, Result};
 
@@ -107,6 +106,6 @@ pub fn check_limit(deletions: usize, limit: Option<usize>) -> Result<()> {
     let keys = counted(deletions, "key", "keys");
     let message =
         format!("nothing was written: --prune would delete {keys}, and --max-deletes is {limit}");
-    Err(Error::new(Kind::ConditionNotMet, message)
+    Err(Error::blocked(message)
         .hint("--dry-run lists the keys; check the files and the prefix, or raise the limit"))
 }

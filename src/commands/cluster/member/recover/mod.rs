@@ -10,7 +10,6 @@ use anyhow::Context as _;
 use clap::Args;
 use etcd_files::{NewCluster, V2Data};
 use etcdtool_backups::snapshot::log_check::{LogCheck, LogVerdict};
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{Outcome, Refusal, Reporter, Suggestion, message, printable};
 use etcdtool_client::{Error, Result};
@@ -229,7 +228,7 @@ fn check_needs_recovery(
     let message = format!(
         "{name} is the only member, and does not need to be recovered; nothing was changed"
     );
-    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+    Err(Error::blocked(message).hint(message!(
         "start it as it is. If you have already recovered it, see `{}` for how to add the other members; --force gives it a new cluster ID anyway",
         Suggestion::local("help lost-majority")
     )))
@@ -300,7 +299,7 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
         "run the command on that member's machine, with {}; to continue without its writes, remove it from the arguments",
         printable(best.data_dir.as_bytes())
     );
-    Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
+    Err(Error::blocked(message).hint(hint))
 }
 
 /// Fails if an endpoint reports a quorum or, except in a dry run, if an old member responds,
@@ -323,7 +322,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
         match sighting {
             Sighting::Quorum(endpoint) if !args.ignore_endpoints.contains(&endpoint) => {
                 let message = format!("the cluster at {endpoint} has a quorum; nothing was changed");
-                return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+                return Err(Error::blocked(message).hint(message!(
                     "a recovery would create a second cluster. If that cluster has your keys, start this member again. If its members started without their data and bootstrapped a new cluster, stop them first. `{}` compares the keys. If it is an unrelated cluster, or you are making a copy that no client will use, pass that URL to --ignore-endpoints",
                     Suggestion::on_cluster("diff").bytes(args.survivor.as_os_str().as_encoded_bytes())
                 )));
@@ -335,7 +334,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             // looks the same.
             Sighting::Member(endpoint, reason) if !args.ignore_endpoints.contains(&endpoint) && !args.guard.dry_run => {
                 let message = format!("the member at {endpoint} is running; nothing was changed");
-                let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);
+                let error = Error::blocked(message).local_cause(reason);
                 return Err(error.hint(
                     "pass the TLS and login flags, so that the command can check whether the member has a quorum. If it does not, stop it and include it in the comparison of survivors. If the server is not an old member, pass that URL to --ignore-endpoints",
                 ));

@@ -4,7 +4,6 @@ use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener, UdpSocket};
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::maintenance::PeerPort;
 use etcdtool_client::{Connection, Endpoint, Error, Result};
@@ -45,7 +44,7 @@ pub(super) async fn check_peer_urls(
         cx.reporter().warn_always(&problem);
         return Ok(());
     }
-    let error = Error::new(Kind::ConditionNotMet, format!("{problem}; it remains a learner"));
+    let error = Error::blocked(format!("{problem}; it remains a learner"));
     let reload = if settings.is_unit() { "run `systemctl daemon-reload`, " } else { "" };
     Err(error.hint(format!(
         "set {} in etcd's settings, {reload}and restart etcd (--force promotes the member anyway, but the cluster then tolerates fewer failures)",

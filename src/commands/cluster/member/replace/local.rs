@@ -7,7 +7,6 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
 use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::{Endpoint, Error, Result};
@@ -269,7 +268,7 @@ fn check_running(
             "etcd is running on {} as the only member of its cluster; nothing was changed",
             shown(data_dir)
         );
-        return Err(Error::new(Kind::ConditionNotMet, message)
+        return Err(Error::blocked(message)
             .hint("if it was meant to join, stop etcd now, and repeat the command with the --endpoints of the other members"));
     }
     if member.is_learner {
@@ -311,7 +310,7 @@ fn check_no_learner(others: &[PbMember]) -> Result<()> {
         "the member at {} is still a learner; nothing was changed",
         printable(urls.as_bytes())
     );
-    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+    Err(Error::blocked(message).hint(message!(
         "let it finish joining, or remove it with `{}`; --force is for a cluster that allows more learners",
         Suggestion::on_cluster("member remove").arg(Id(learner.id))
     )))
@@ -375,8 +374,7 @@ async fn plan_moves(
     safety::check_directory(files, id).map_err(refusal)?;
     let is_confirmed = guard.yes || guard.dry_run || is_forced || cx.must_ask(guard);
     if *data == OldFiles::OfEarlierCluster && !is_confirmed {
-        let error =
-            Error::new(Kind::ConditionNotMet, format!("nothing was moved: {EARLIER_CLUSTER}"));
+        let error = Error::blocked(format!("nothing was moved: {EARLIER_CLUSTER}"));
         return Err(error.hint("--yes moves them aside"));
     }
 

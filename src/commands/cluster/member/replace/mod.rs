@@ -408,7 +408,7 @@ impl Progress {
             let old = naming::name(old);
             let new = naming::name(new);
             let message = format!("the new member {new} was added before {old} was removed");
-            let error = Error::new(Kind::ConditionNotMet, message);
+            let error = Error::blocked(message);
             return Err(error.hint(message!(
                 "remove the old one with `{}` first",
                 Suggestion::on_cluster("member remove")

@@ -2,7 +2,6 @@
 
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{Draft, SavedFile};
 use etcdtool_client::base::shell_bytes;
 use etcdtool_client::{Error, Result};
@@ -112,8 +111,7 @@ impl SettingsFile {
             shown(path)
         );
         let then = if self.settings.is_unit() { self.reload_step() } else { "and " };
-        Err(Error::new(Kind::ConditionNotMet, message)
-            .hint(format!("make them, {then}run the same command again")))
+        Err(Error::blocked(message).hint(format!("make them, {then}run the same command again")))
     }
 
     /// The instruction to reload systemd after an edit, or an empty string if the file is not a

@@ -35,8 +35,8 @@ impl DoneOutput {
         Self { header: header.into(), message: message.into(), sentence: None }
     }
 
-    /// Sets a sentence that replaces etcdctl's message on a terminal, for messages that do not say
-    /// what changed.
+    /// Sets the sentence that replaces etcdctl's message on a terminal: a verb in the past tense,
+    /// then the thing and its name.
     #[must_use]
     pub fn on_terminal(self, sentence: String) -> Self {
         let sentence = Some(sentence);

@@ -68,7 +68,14 @@ pub fn name(member: &PbMember) -> String {
     format!("{} ({:x})", printable(member.name.as_bytes()), member.id)
 }
 
+/// Sorts members by name, with those that have not started at the end.
+pub fn order(member: &PbMember) -> (bool, &str) {
+    (member.name.is_empty(), &member.name)
+}
+
 fn list<'a>(members: impl IntoIterator<Item = &'a PbMember>) -> String {
+    let mut members: Vec<_> = members.into_iter().collect();
+    members.sort_by_key(|member| order(member));
     let names = members.into_iter().map(|member| match &*member.name {
         "" => {
             let id = name(member);

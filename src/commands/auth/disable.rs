@@ -48,7 +48,8 @@ pub(super) async fn disable(
     }
     let mut auth = connection.auth().await?;
     let response = auth.auth_disable().await?;
-    let done = DoneOutput::new(response.0.header, "Authentication Disabled");
+    let done = DoneOutput::new(response.0.header, "Authentication Disabled")
+        .on_terminal("disabled authentication".to_owned());
     printer.print(&DoneTextOutput(done))?;
     Ok(Outcome::DONE)
 }

@@ -40,7 +40,7 @@ pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
     }
     let response = auth.auth_enable().await?;
     let done = DoneOutput::new(response.0.header, "Authentication Enabled");
-    Ok(DoneTextOutput(done))
+    Ok(DoneTextOutput(done.on_terminal("enabled authentication".to_owned())))
 }
 
 /// What must be created before the user root can get the role root, which etcd requires to turn

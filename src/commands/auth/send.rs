@@ -130,7 +130,8 @@ pub(super) async fn create(
     // The password is sent as it is: servers ignore the field for a hashed one, and would set an
     // empty password.
     let response = auth.user_add(name, password.expose_secret(), options).await?;
-    Ok(DoneOutput::new(response.0.header, format!("User {name} created")))
+    let done = DoneOutput::new(response.0.header, format!("User {name} created"));
+    Ok(done.on_terminal(format!("added user {name}")))
 }
 
 pub(crate) async fn change_password(
@@ -140,7 +141,8 @@ pub(crate) async fn change_password(
 ) -> Result<DoneOutput> {
     let mut auth = connection.auth().await?;
     let response = auth.user_change_password(name, password.expose_secret()).await?;
-    Ok(DoneOutput::new(response.0.header, "Password updated"))
+    let done = DoneOutput::new(response.0.header, "Password updated");
+    Ok(done.on_terminal(format!("changed the password of user {name}")))
 }
 
 pub(super) fn random_password() -> Result<SecretString> {

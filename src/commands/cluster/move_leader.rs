@@ -98,6 +98,16 @@ impl Output for MoveLeaderOutput {
         }
     }
 
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let from = out.member(&self.from.name, self.from.id.to_string());
+        let to = out.member(&self.to.name, self.to.id.to_string());
+        if self.moved {
+            writeln!(out, "moved the leadership from {from} to {to}")
+        } else {
+            writeln!(out, "{to} is already the leader")
+        }
+    }
+
     fn table(&self) -> Table {
         let leaders = [("before", &self.from), ("now", &self.to)];
         table!(leaders, |(when, leader)| {

@@ -161,6 +161,14 @@ impl Output for CompactionOutput {
         }
     }
 
+    /// etcdctl's sentence names the revision as if it were gone, but it is the oldest one kept.
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if !self.compacted {
+            return self.plain(out);
+        }
+        writeln!(out, "removed the history before revision {}", self.revision)
+    }
+
     fn table(&self) -> Table {
         if self.compacted {
             table!("COMPACTED REVISION" => self.revision)

@@ -43,7 +43,7 @@ impl Output for LeaseGrantOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
         if out.audience().is_person() {
-            return writeln!(out, "lease {id} granted for {}", human_duration(*ttl));
+            return writeln!(out, "granted lease {id} for {}", human_duration(*ttl));
         }
         writeln!(out, "lease {id} granted with TTL({ttl}s)")
     }
@@ -84,7 +84,7 @@ impl Output for LeaseKeepAliveOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
         if out.audience().is_person() {
-            return writeln!(out, "lease {id} renewed for {}", human_duration(*ttl));
+            return writeln!(out, "renewed lease {id} for {}", human_duration(*ttl));
         }
         writeln!(out, "lease {id} keepalived with TTL({ttl})")
     }
@@ -121,6 +121,9 @@ impl Output for LeaseRevokeOutput {
     const WRITE_OUT: &'static [WriteOut] = &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json];
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if out.audience().is_person() {
+            return writeln!(out, "revoked lease {}", self.id);
+        }
         writeln!(out, "lease {} revoked", self.id)
     }
 

@@ -323,6 +323,6 @@ fn likely_mistake_in_a_grant_asks_on_a_terminal() {
     assert_eq!(role["permissions"], json!([]));
     let confirmed = tool(server, words(line).chain(["--yes"]));
     let (shown, code) = Terminal::start(confirmed).end();
-    let granted = "Role asked is granted read on shop* (prefix)";
+    let granted = "granted read on shop* (prefix) to role asked";
     assert!(code == 0 && shown.contains(granted), "{shown}");
 }

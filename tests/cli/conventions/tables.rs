@@ -63,8 +63,8 @@ fn terminals_show_members_by_name() {
         ("ping", " m1 "),
         ("ping -v", " DETAIL m1 ok "),
         ("endpoint status", " m1 "),
-        ("move-leader m1", "Leadership is at m1 already"),
-        ("member promote m1", "Member m1 is already a voter"),
+        ("move-leader m1", "m1 is already"),
+        ("member promote m1", "member m1 ("),
     ] {
         let shown = run_on_terminal(tool(&cluster, words(line)), 200);
         let shown = Vec::from_iter(shown.split_whitespace()).join(" ");

@@ -204,7 +204,7 @@ fn results_of_writes_and_history_have_nouns() {
 fn tables_have_no_borders_and_durations_have_units() {
     let server = SERVERS.newest();
     // Rounded to hours, so that the speed of the test does not matter.
-    result(server, "lease grant 180000", " granted for 2d 2h\n");
+    result(server, "lease grant 180000", " for 2d 2h\n");
     let shown = screen(tool(server, words("lease list")), 80);
     let (heading, row) = shown.trim_end().rsplit_once('\n').unwrap();
     assert!(heading.ends_with("LEASE                TTL   GRANTED TTL   KEYS"), "{shown}");

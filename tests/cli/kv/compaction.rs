@@ -61,14 +61,14 @@ fn compaction_asks_for_confirmation_on_a_terminal() {
     let mut terminal = Terminal::start(compact("--latest"));
     terminal.wait_for("[y/N] ");
     terminal.type_line("y");
-    terminal.wait_for("compacted revision 3\r\n");
+    terminal.wait_for("before revision 3\r\n");
     assert_eq!(terminal.end().1, 0);
     let mut terminal = Terminal::start(compact("--latest"));
     terminal.wait_for("nothing to compact\r\n");
     assert_eq!(terminal.end().1, 0);
     run(&server, "put k 4").expect(0);
     let mut terminal = Terminal::start(tool(&server, ["compaction", "--latest", "--yes"]));
-    terminal.wait_for("compacted revision 4\r\n");
+    terminal.wait_for("before revision 4\r\n");
     assert_eq!(terminal.end().1, 0);
 }
 

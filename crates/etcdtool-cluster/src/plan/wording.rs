@@ -346,13 +346,18 @@ impl MembershipPlan {
         }
     }
 
-    /// The change, the members, the quorum before and after, and warnings.
-    pub fn summary(&self) -> Vec<String> {
+    /// The change, the members, the quorum before and after, and warnings. The members are in
+    /// etcd's order, unless `is_sorted`.
+    pub fn summary(&self, is_sorted: bool) -> Vec<String> {
         let mut lines = vec![self.headline()];
         if self.survey.behind_proxy.is_some() {
             return lines;
         }
-        for member in &self.survey.members {
+        let mut members: Vec<_> = self.survey.members.iter().collect();
+        if is_sorted {
+            members.sort_by_key(|it| naming::order(&it.member));
+        }
+        for member in members {
             let name = naming::name(&member.member);
             let role = self.role(member.member.id);
             let unreachable = Some(Blocker::PeerUnreachable(member.member.id));

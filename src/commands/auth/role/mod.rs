@@ -109,8 +109,8 @@ impl RoleCommand {
 async fn add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DoneOutput>()?;
     let response = connect(cx).await?.role_add(&*args.role).await?;
-    let message = format!("Role {} created", args.role);
-    printer.print(&DoneOutput::new(response.0.header, message))?;
+    let done = DoneOutput::new(response.0.header, format!("Role {} created", args.role));
+    printer.print(&done.on_terminal(format!("added role {}", args.role)))?;
     Ok(Outcome::DONE)
 }
 
@@ -135,8 +135,8 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
         auth = cx.connection_after_prompt().auth().await?;
     }
     let response = auth.role_delete(role).await?;
-    let message = format!("Role {role} deleted");
-    printer.print(&DoneOutput::new(response.0.header, message))?;
+    let done = DoneOutput::new(response.0.header, format!("Role {role} deleted"));
+    printer.print(&done.on_terminal(format!("deleted role {role}")))?;
     Ok(Outcome::DONE)
 }
 

@@ -87,8 +87,8 @@ impl GrantPermissionArgs {
 /// How much a grant or a revocation does beyond its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Care {
-    /// Requires `--all` to grant every key, and removes old access that etcd or an interrupted grant
-    /// has left.
+    /// Requires `--all` to grant every key, and removes old access that etcd or an interrupted
+    /// grant has left.
     Checked,
     AsEtcdctl,
 }
@@ -143,7 +143,7 @@ pub(crate) async fn grant(
     }
 
     let done = DoneOutput::new(response.0.header, format!("Role {role} updated"));
-    Ok(done.on_terminal(format!("Role {role} is granted {} on {described}", access.name())))
+    Ok(done.on_terminal(format!("granted {} on {described} to role {role}", access.name())))
 }
 
 /// Describes the effect on the role's permission for the same keys, if it has one.
@@ -195,7 +195,7 @@ pub(crate) async fn revoke(
     match revoked {
         Ok(response) => {
             let done = DoneOutput::new(response.0.header, message);
-            Ok(done.on_terminal(format!("Permission on {described} is revoked from role {role}")))
+            Ok(done.on_terminal(format!("revoked the permission on {described} from role {role}")))
         }
         Err(error) if error.kind() == Kind::NotFound => {
             match revocations(&mut auth, role, &written_key).await {

@@ -228,8 +228,9 @@ impl Account {
             header = granted?.0.header;
         }
         let noun = if roles.len() == 1 { "role" } else { "roles" };
-        let message = format!("User {user} created with the {noun} {}", roles.join(", "));
-        Ok(DoneOutput::new(header, message))
+        let roles = format!("{noun} {}", roles.join(", "));
+        let done = DoneOutput::new(header, format!("User {user} created with the {roles}"));
+        Ok(done.on_terminal(format!("added user {user} with {roles}")))
     }
 }
 

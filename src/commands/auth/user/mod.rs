@@ -175,7 +175,8 @@ impl DeleteArgs {
     pub(crate) async fn send(&self, mut auth: AuthClient) -> Result<DoneOutput> {
         let name = self.name.as_str();
         let response = auth.user_delete(name).await?;
-        Ok(DoneOutput::new(response.0.header, format!("User {name} deleted")))
+        let done = DoneOutput::new(response.0.header, format!("User {name} deleted"));
+        Ok(done.on_terminal(format!("deleted user {name}")))
     }
 }
 
@@ -247,8 +248,8 @@ async fn grant_role(args: &GrantRoleArgs, cx: &Context, printer: &mut Printer) -
         reporter.status(&format!("the user {user} already has the role {role}"));
     }
     let response = auth.user_grant_role(user, role).await?;
-    let message = format!("Role {role} is granted to user {user}");
-    printer.print(&DoneOutput::new(response.0.header, message))?;
+    let done = DoneOutput::new(response.0.header, format!("Role {role} is granted to user {user}"));
+    printer.print(&done.on_terminal(format!("granted role {role} to user {user}")))?;
     Ok(Outcome::DONE)
 }
 
@@ -270,6 +271,8 @@ impl RevokeRoleArgs {
         let user = self.name.as_str();
         let role = self.role.as_str();
         let response = auth.user_revoke_role(user, role).await?;
-        Ok(DoneOutput::new(response.0.header, format!("Role {role} is revoked from user {user}")))
+        let message = format!("Role {role} is revoked from user {user}");
+        let done = DoneOutput::new(response.0.header, message);
+        Ok(done.on_terminal(format!("revoked role {role} from user {user}")))
     }
 }

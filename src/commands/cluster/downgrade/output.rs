@@ -105,6 +105,18 @@ impl Output for DowngradeOutput {
         writeln!(out, "Downgrade {action} success, cluster version {version}")
     }
 
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let version = &self.cluster_version;
+        let target = self.target_version.as_deref().unwrap_or_default();
+        match self.action {
+            DowngradeAction::Validate => {
+                writeln!(out, "validated the downgrade from {version} to {target}")
+            }
+            DowngradeAction::Enable => writeln!(out, "enabled the downgrade to {target}"),
+            DowngradeAction::Cancel => writeln!(out, "cancelled the downgrade"),
+        }
+    }
+
     fn table(&self) -> Table {
         table!(&self.members, |member| {
             "ID" => member.id,

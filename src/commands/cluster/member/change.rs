@@ -233,7 +233,7 @@ impl ChangeOptions {
         self.check_data(plan, cx).await?;
         if plan.refusal().is_some() {
             cx.reporter().line(&format!("the cluster changed {when}"));
-            for line in plan.summary() {
+            for line in plan.summary(cx.reporter().is_human_readable()) {
                 cx.reporter().line(&line);
             }
         }
@@ -278,7 +278,7 @@ impl ChangeOptions {
             return Ok(());
         }
 
-        for line in plan.summary() {
+        for line in plan.summary(cx.reporter().is_human_readable()) {
             if asks {
                 // Print the plan even with --quiet, because the prompt refers to it.
                 cx.reporter().line(&line)

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader};
+use etcdtool_client::base::printable;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -283,6 +284,19 @@ impl Output for MemberChangeOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let member = out.member(&self.name, self.padded_id());
         self.write_sentence(&member, out)
+    }
+
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let member = match self.name.as_str() {
+            "" => self.id.to_string(),
+            name => format!("{} ({})", printable(name.as_bytes()), self.id),
+        };
+        match self.change {
+            MemberChange::Removed => writeln!(out, "removed member {member}"),
+            MemberChange::Updated => writeln!(out, "updated the peer URLs of member {member}"),
+            MemberChange::Promoted => writeln!(out, "promoted member {member} to a voter"),
+            MemberChange::VotedAlready => writeln!(out, "member {member} is already a voter"),
+        }
     }
 
     fn table(&self) -> Table {

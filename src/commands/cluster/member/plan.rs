@@ -140,7 +140,7 @@ impl View for PlanOutput<'_> {
 impl Output for PlanOutput<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self(plan) = self;
-        for line in plan.summary() {
+        for line in plan.summary(out.audience().is_person()) {
             out.sentence(&line)?;
         }
         match self.refusal_line() {

@@ -224,6 +224,7 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
 /// Prints the result. Fails if a condition was not met.
 fn show(args: &PutArgs, mut put: PutOutput, printer: &mut Printer) -> Result<Outcome> {
     if put.written {
+        put.has_new_lease = args.ttl.is_some();
         printer.print(&put)?;
         return Ok(Outcome::DONE);
     }

@@ -27,6 +27,9 @@ pub struct PutOutput {
     prev_kv: Option<OwnedKeyValue>,
     /// The current key and value, with `--prev-kv`, if a condition was not met.
     pub present: Option<OwnedKeyValue>,
+    /// Whether the lease was granted for this key, so that the user does not know its ID yet.
+    #[serde(skip)]
+    pub(super) has_new_lease: bool,
 }
 
 impl From<PbPutResponse> for PutOutput {
@@ -37,6 +40,7 @@ impl From<PbPutResponse> for PutOutput {
             lease: None,
             prev_kv: response.prev_kv.map(OwnedKeyValue),
             present: None,
+            has_new_lease: false,
         }
     }
 }
@@ -50,6 +54,7 @@ impl PutOutput {
             lease: None,
             prev_kv: None,
             present: present.map(OwnedKeyValue),
+            has_new_lease: false,
         }
     }
 
@@ -79,14 +84,19 @@ impl Output for PutOutput {
         }
     }
 
-    /// Labels the previous value, which would otherwise look like the new one.
+    /// Shows a new lease, and labels the previous value, which would otherwise look like the new
+    /// one.
     fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if !self.written {
+            return self.plain(out);
+        }
+        match &self.lease {
+            Some(lease) if self.has_new_lease => writeln!(out, "OK (lease {lease})")?,
+            _ => writeln!(out, "OK")?,
+        }
         match &self.prev_kv {
-            Some(previous) if self.written => {
-                writeln!(out, "OK")?;
-                entry::write_previous(out, (&previous.0).into(), LargeBinary::Whole)
-            }
-            _ => self.plain(out),
+            Some(previous) => entry::write_previous(out, (&previous.0).into(), LargeBinary::Whole),
+            None => Ok(()),
         }
     }
 

@@ -95,7 +95,7 @@ fn new_password_is_typed_twice() {
     terminal.type_line("s3cret");
     let (rest, code) = terminal.end();
     assert_eq!(code, 0);
-    assert!(rest.contains("User typed created"), "{rest}");
+    assert!(rest.contains("added user typed"), "{rest}");
     assert!(!between.contains("s3cret") && !rest.contains("s3cret"), "{between}{rest}");
 
     let mut terminal = start("user passwd typed");

@@ -215,11 +215,11 @@ fn terminal_names_the_real_server_version_and_revoked_prefix() {
     let save = tool(&server, words("snapshot save s.db")).in_folder(folder.path());
     let status = run(&server, "endpoint status -o json").expect(0).json();
     let version = status["endpoints"][0]["status"]["version"].as_str().unwrap();
-    assert!(screen(save, 80).contains(&format!("Server version {version}\n")));
+    assert!(screen(save, 80).contains(&format!("s.db (etcd {version})\n")));
     run(&server, "role add r").expect(0);
     run(&server, "role grant-permission r read /y/ --prefix").expect(0);
     let revoke = tool(&server, words("role revoke-permission r /y/ --prefix"));
-    assert_eq!(screen(revoke, 80), "Permission on /y/* (prefix) is revoked from role r\n");
+    assert_eq!(screen(revoke, 80), "revoked the permission on /y/* (prefix) from role r\n");
 }
 
 #[test]

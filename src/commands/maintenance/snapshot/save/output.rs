@@ -83,10 +83,9 @@ impl Output for SnapshotSaveOutput {
     /// Names the real version of the server. etcdctl's line has the storage version, such as 3.6.0
     /// for etcd 3.6.16.
     fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
-        writeln!(out, "Snapshot saved at {}", self.file)?;
         match &self.version {
-            Some(version) => writeln!(out, "Server version {version}"),
-            None => Ok(()),
+            Some(version) => writeln!(out, "saved snapshot {} (etcd {version})", self.file),
+            None => writeln!(out, "saved snapshot {}", self.file),
         }
     }
 

@@ -165,16 +165,16 @@ impl SnapshotStatusOutput {
         format!("{:x}", self.contents.summary.hash)
     }
 
-    fn members(&self) -> String {
-        self.contents
-            .members
-            .iter()
-            .map(|member| match member.name.as_str() {
-                "" => Id(member.id).to_string(),
-                name => printable(name.as_bytes()).into_owned(),
-            })
-            .collect::<Vec<_>>()
-            .join(", ")
+    fn members(&self, is_sorted: bool) -> String {
+        let names = self.contents.members.iter().map(|member| match member.name.as_str() {
+            "" => Id(member.id).to_string(),
+            name => printable(name.as_bytes()).into_owned(),
+        });
+        let mut names: Vec<_> = names.collect();
+        if is_sorted {
+            names.sort();
+        }
+        names.join(", ")
     }
 
     fn alarms(&self) -> String {
@@ -258,7 +258,7 @@ impl Output for SnapshotStatusOutput {
             ("Size", readable_size(view.size)),
             ("In use", readable_size(view.size_in_use)),
             ("Version", printable(version.unwrap_or_default().as_bytes()).into_owned()),
-            ("Members", self.members()),
+            ("Members", self.members(out.audience().is_person())),
             ("Alarms", if view.alarms.is_empty() { "none".to_owned() } else { self.alarms() }),
             ("Leases", view.leases.to_string()),
             ("Users", format!("{}, authentication {auth}", view.users)),
@@ -286,7 +286,7 @@ impl Output for SnapshotStatusOutput {
             "SIZE" => readable_size(view.size),
             "IN USE" => readable_size(view.size_in_use),
             "VERSION" => view.storage_version.or(view.cluster_version).unwrap_or_default(),
-            "MEMBERS" => self.members(),
+            "MEMBERS" => self.members(false),
             "LEASES" => view.leases,
             "USERS" => view.users,
             "CHECKSUM" => view.checksum.cell(),

@@ -43,8 +43,8 @@ mod tests {
     /// usage error.
     #[rustfmt::skip]
     const SELECTING: &[&str] = &[
-        "add-prefix", "as", "at", "backups", "base", "changes", "checkpoint-file", "checkpoint-key", "checksum", "cluster-id",
-        "confirm-context", "current-key", "cursor", "data-dir", "default", "dest-cacert", "dest-cert", "dest-key",
+        "add-prefix", "as", "at", "away-from", "backups", "base", "changes", "checkpoint-file", "checkpoint-key", "checksum",
+        "cluster-id", "confirm-context", "current-key", "cursor", "data-dir", "default", "dest-cacert", "dest-cert", "dest-key",
         "dest-password", "dest-prefix", "dest-user", "encryption-config", "ended-leases", "env", "etcd", "etcd-prefix", "fence",
         "file", "filename", "from", "from-key", "grep", "holder", "id", "if-mod-rev", "if-value",
         "initial-cluster", "initial-cluster-token", "into", "last-file", "lease", "leases", "match", "max-create-rev",

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcd_client::proto::PbMoveLeaderResponse;
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::{MemberStatus, Survey, naming};
 use schemars::JsonSchema;
@@ -18,9 +19,11 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool move-leader   # to the follower that responds fastest
   etcdtool move-leader m2
+  etcdtool move-leader --away-from m1   # before m1 is rebooted
   etcdtool move-leader 8211f1d0f64f3269 -o json | jq -r .from.name
 
-Exit code 0 if the member is already the leader, 5 if it is a learner or down.";
+Exit code 0 if the member is already the leader, 5 if it is a learner or down.
+With --away-from: 0 if that member is not the leader, 5 if nobody can take over.";
 
 /// Make another member the leader
 #[derive(Args, Clone, Debug)]
@@ -29,13 +32,57 @@ pub struct MoveLeaderArgs {
     /// New leader (name, or ID in hex) [default: a healthy follower]
     #[arg(value_name = "ID|NAME", add = Candidates::Members)]
     pub(crate) target: Option<String>,
+    /// Move the leadership only if this member is the leader
+    #[arg(long, value_name = "MEMBER", conflicts_with = "target", add = Candidates::Members)]
+    away_from: Option<String>,
 }
 
 pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput> {
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
-    let handover = match &args.target {
-        Some(name) => Handover { leader: find_leader(&survey)?, target: survey.find(name)? },
-        None => Box::pin(Handover::to_any(&survey, cx)).await?,
+    let Some(name) = &args.away_from else {
+        return hand_over(args.target.as_deref(), &survey, cx).await;
+    };
+    if let Some(output) = if_follower(name, &survey)? {
+        return Ok(output);
+    }
+
+    let error = match hand_over(None, &survey, cx).await {
+        Err(error)
+            if error.is(ServerError::NotLeader)
+                || error.kind() == Kind::OutcomeUnknown
+                || error.reason_code() == Some(Reason::TimedOut) =>
+        {
+            error
+        }
+        moved => return moved,
+    };
+    // Another run may have moved the leadership at the same time, perhaps to another member.
+    let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await;
+    survey.ok().and_then(|survey| if_follower(name, &survey).ok()?).ok_or(error)
+}
+
+/// The output for `--away-from`, unless the member is the leader.
+fn if_follower(name: &str, survey: &Survey) -> Result<Option<MoveLeaderOutput>> {
+    let member = &survey.find(name)?.member;
+    let leader = find_leader(survey)?;
+    Ok((leader.member.id != member.id).then(|| MoveLeaderOutput {
+        follower: Some(naming::short_name(member)),
+        ..MoveLeaderOutput::new(named(leader), named(leader), None)
+    }))
+}
+
+fn named(status: &MemberStatus) -> Leader {
+    Leader { id: Id(status.member.id), name: status.member.name.clone() }
+}
+
+async fn hand_over(
+    target: Option<&str>,
+    survey: &Survey,
+    cx: &Context,
+) -> Result<MoveLeaderOutput> {
+    let handover = match target {
+        Some(name) => Handover { leader: find_leader(survey)?, target: survey.find(name)? },
+        None => Box::pin(Handover::to_any(survey, cx)).await?,
     };
     let Handover { leader, target } = handover;
     let response = if target.member.id == leader.member.id {
@@ -52,14 +99,14 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
         }
         Some(handover.send(cx.connector().deadline(), cx).await?)
     };
-    let named = |it: &MemberStatus| Leader { id: Id(it.member.id), name: it.member.name.clone() };
     Ok(MoveLeaderOutput::new(named(leader), named(target), response))
 }
 
 /// The output of `move-leader`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct MoveLeaderOutput {
-    /// Whether the leader changed; false if the member was already the leader.
+    /// Whether the leader changed; false if the member was already the leader, or if the member of
+    /// `--away-from` was not.
     moved: bool,
     /// The previous leader.
     from: Leader,
@@ -67,6 +114,9 @@ pub struct MoveLeaderOutput {
     to: Leader,
     #[serde(skip)]
     response: PbMoveLeaderResponse,
+    /// The member of `--away-from`, if it was not the leader.
+    #[serde(skip)]
+    follower: Option<String>,
 }
 
 /// A leader.
@@ -81,7 +131,13 @@ pub struct Leader {
 impl MoveLeaderOutput {
     /// `response` is `None` if the member was already the leader.
     pub fn new(from: Leader, to: Leader, response: Option<PbMoveLeaderResponse>) -> Self {
-        Self { moved: response.is_some(), from, to, response: response.unwrap_or_default() }
+        Self {
+            moved: response.is_some(),
+            from,
+            to,
+            response: response.unwrap_or_default(),
+            follower: None,
+        }
     }
 }
 
@@ -103,6 +159,8 @@ impl Output for MoveLeaderOutput {
         let to = out.member(&self.to.name, self.to.id.to_string());
         if self.moved {
             writeln!(out, "moved the leadership from {from} to {to}")
+        } else if let Some(follower) = &self.follower {
+            writeln!(out, "{follower} is not the leader, so the leadership stays at {to}")
         } else {
             writeln!(out, "{to} is already the leader")
         }

@@ -88,6 +88,35 @@ fn move_leader_refuses_a_single_member() {
     let alone = run(&cluster, "move-leader").expect(5);
     assert!(alone.stderr_text().contains("no other voter is healthy"), "{alone}");
     run(&cluster, "move-leader m1").expect(0);
+    run(&cluster, "move-leader --away-from m1").expect(5);
+}
+
+#[test]
+#[ignore = "slow, timed: an unplanned election changes the leader"]
+fn away_from_moves_the_leadership_only_if_the_member_leads() {
+    let cluster = Cluster::start(&newest(), 3, &[]);
+    let moves = |member: &str| {
+        let line = format!("move-leader --away-from {member} -o json");
+        run(&cluster, &line).expect(0).json()["moved"] == true
+    };
+    run(&cluster, "move-leader m2").expect(0);
+    assert!(!moves("m1"));
+    assert_eq!(leader(&cluster), "m2");
+    assert!(moves("m2"));
+    assert_ne!(leader(&cluster), "m2");
+
+    run(&cluster, "move-leader m2").expect(0);
+    std::thread::scope(|scope| {
+        for _ in 0..4 {
+            scope.spawn(|| moves("m2"));
+        }
+    });
+    assert_ne!(leader(&cluster), "m2");
+
+    run(&cluster, "move-leader --away-from m9").expect(4);
+    run(&cluster, "move-leader m1 --away-from m2").expect(2);
+    signal(cluster.pids[1], Signal::KILL);
+    assert!(!moves("m2"));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod account;
 mod details;
+mod if_absent;
 mod new_password;
 
 use crate::support::{Servers, Terminal, Transcript, offline_line, run, tool, words};

@@ -11,17 +11,17 @@ use crate::commands::auth::{CONCURRENT, ROOT, if_found};
 
 /// How much of a key range a user can access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Coverage {
+pub(in crate::commands::auth) enum Coverage {
     Nothing,
     Part,
     All,
 }
 
 /// The permissions of each role, with their types as numbers.
-pub(super) struct Grants(BTreeMap<String, Vec<(i32, KeyRange)>>);
+pub(in crate::commands::auth) struct Grants(BTreeMap<String, Vec<(i32, KeyRange)>>);
 
 impl Grants {
-    pub(super) async fn read(
+    pub(in crate::commands::auth) async fn read(
         roles: impl Iterator<Item = &String>,
         auth: &AuthClient,
     ) -> Result<Self> {
@@ -34,7 +34,7 @@ impl Grants {
     }
 
     /// The access of a user with these roles, and the roles that contribute to it.
-    pub(super) fn coverage(
+    pub(in crate::commands::auth) fn coverage(
         &self,
         roles: &[String],
         needs: &[PermissionType],

@@ -1,6 +1,6 @@
 //! `auth can-i` and `auth who-can`: evaluate the permissions without attempting the access.
 
-mod grants;
+pub(super) mod grants;
 pub mod output;
 
 use clap::{Args, ValueEnum};

@@ -6,7 +6,7 @@ pub mod permission;
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserListResponse};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Outcome, printable, some_of};
 use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
@@ -38,11 +38,15 @@ pub enum RoleCommand {
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
-  etcdtool role add readers")]
+  etcdtool role add readers
+  etcdtool role add readers --if-absent   # in a script that can run again")]
 pub struct AddArgs {
     /// Name of the role
     #[arg(value_name = "NAME")]
     role: String,
+    /// Succeed without a change if the role exists
+    #[arg(long)]
+    if_absent: bool,
 }
 
 /// Delete a role and revoke it from all users
@@ -108,9 +112,20 @@ impl RoleCommand {
 
 async fn add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DoneOutput>()?;
-    let response = connect(cx).await?.role_add(&*args.role).await?;
-    let done = DoneOutput::new(response.0.header, format!("Role {} created", args.role));
-    printer.print(&done.on_terminal(format!("added role {}", args.role)))?;
+    let role = args.role.as_str();
+    let mut auth = connect(cx).await?;
+    let done = match auth.role_add(role).await.map_err(Error::from) {
+        Err(error) if args.if_absent && error.is(ServerError::RoleExists) => {
+            let header = auth.role_get(role).await?.0.header;
+            let done = DoneOutput::new(header, format!("Role {role} already exists"));
+            done.on_terminal(format!("role {role} already exists"))
+        }
+        response => {
+            let done = DoneOutput::new(response?.0.header, format!("Role {role} created"));
+            done.on_terminal(format!("added role {role}"))
+        }
+    };
+    printer.print(&done)?;
     Ok(Outcome::DONE)
 }
 

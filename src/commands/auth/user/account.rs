@@ -204,7 +204,11 @@ impl Account {
 
     pub(super) async fn create_roles(&self, auth: &mut AuthClient) -> Result<()> {
         for role in &self.missing {
-            auth.role_add(role.as_str()).await?;
+            match auth.role_add(role.as_str()).await.map_err(Error::from) {
+                // A parallel run may have added the role root for another user.
+                Err(error) if role == ROOT && error.is(ServerError::RoleExists) => {}
+                added => _ = added?,
+            }
         }
         for permission in &self.permissions {
             auth.role_grant_permission(self.user.as_str(), permission.clone()).await?;

@@ -1,15 +1,19 @@
 //! `user add`
 
 use clap::Args;
+use etcd_client::Permission;
 use etcdtool_client::auth;
+use etcdtool_client::base::error::Reason;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::account::{AccessOptions, Account};
+use super::existing::Wanted;
 use super::new_password::{NewPasswordOptions, check_not_empty};
-use super::output::UserDetailOutput;
+use super::output::{UserDetailOutput, UserGetOutput};
 use crate::commands::auth::own_access::require_root_certificate;
+use crate::commands::auth::role::read_roles;
 use crate::commands::auth::send::create;
 use crate::commands::auth::{ROOT, connect, holders, if_found};
 use crate::output::{DoneOutput, Printer};
@@ -23,12 +27,15 @@ use crate::settings::options::{GuardOptions, secret};
 ///
 /// Prompts for the password unless a flag provides it. NAME:PASSWORD and --new-user-password work
 /// as in etcdctl, but are visible in the process list.
+///
+/// With --if-absent, the password of an existing user is neither compared nor changed. The exit
+/// code is 5 if that user lacks a role or a permission that you have named.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
   etcdtool user add alice                 # prompts for the password
   etcdtool user add shop --readwrite shop/ --read config/
-  etcdtool user add bob --role readers
+  etcdtool user add bob --role readers --if-absent
   etcdtool user add alice --new-password-file alice.txt
   pass show etcd/alice | etcdtool user add alice --new-password-stdin
   etcdtool user add alice --no-password   # certificate login only")]
@@ -38,6 +45,9 @@ pub struct AddArgs {
     pub(crate) name: SecretString,
     #[command(flatten)]
     access: AccessOptions,
+    /// Succeed without a change if the user exists
+    #[arg(long)]
+    if_absent: bool,
     #[command(flatten)]
     guard: GuardOptions,
     /// Add root without a password, even if that locks everybody out
@@ -57,21 +67,85 @@ pub struct AddArgs {
 
 pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if args.guard.dry_run {
-        printer.check::<UserDetailOutput>()?;
-        let account = plan(args, cx).await?;
-        cx.reporter().status("this user would be added");
-        printer.print(&account.preview())?;
-        return Ok(Outcome::DONE);
-    }
-    if !args.access.is_empty() {
-        return printer.run(add_with_access(args, cx)).await;
+        return printer.run(preview(args, cx)).await;
     }
     printer.check::<DoneOutput>()?;
+    let permissions = args.access.permissions(args.name()?, cx)?;
+    if args.if_absent {
+        return printer.run(add_if_absent(args, permissions, cx)).await;
+    }
+    printer.run(add_new(args, permissions, || args.password(cx), cx)).await
+}
+
+async fn preview(args: &AddArgs, cx: &Context) -> Result<UserDetailOutput> {
     let name = args.name()?;
-    let password = args.password(cx)?;
+    let permissions = args.access.permissions(name, cx)?;
+    if args.if_absent && args.source.names_source() {
+        // As in a real run, spare the writer of a pipe its SIGPIPE.
+        let _ = args.source.password(name, cx);
+    }
+    cx.identify()?;
+    let wanted = Wanted { name, roles: &args.access.role, permissions: &permissions };
+    if args.if_absent
+        && let Some(user) = wanted.find(false, cx).await?
+    {
+        let roles = read_roles(&user.roles, true, &connect(cx).await?).await?;
+        cx.reporter().status("this user already exists, and would not be changed");
+        return Ok(UserDetailOutput::new(UserGetOutput::new(name, user), roles));
+    }
+
+    let account = plan(args, permissions, cx).await?;
+    cx.reporter().status("this user would be added");
+    Ok(account.preview())
+}
+
+async fn add_if_absent(
+    args: &AddArgs,
+    permissions: Vec<Permission>,
+    cx: &Context,
+) -> Result<DoneOutput> {
+    // Read the password even for an existing user, because the writer of a pipe would otherwise get
+    // SIGPIPE. A failure to read it matters only for a new user.
+    let is_on_line = args.given_password().is_some() || args.split().is_some();
+    let early = (is_on_line || !args.source.prompts()).then(|| args.password(cx));
+    let password = || early.unwrap_or_else(|| args.password(cx));
+    cx.identify()?;
+
+    let name = args.name()?;
+    let wanted = Wanted { name, roles: &args.access.role, permissions: &permissions };
+    let user = match wanted.find(false, cx).await? {
+        Some(user) => user,
+        None => match add_new(args, permissions.clone(), password, cx).await {
+            Err(error) if error.reason_code() == Some(Reason::AlreadyExists) => {
+                wanted.find(true, cx).await?.ok_or(error)?
+            }
+            added => return added,
+        },
+    };
+    let done = DoneOutput::new(user.header, format!("User {name} already exists"));
+    Ok(done.on_terminal(format!("user {name} already exists")))
+}
+
+async fn add_new(
+    args: &AddArgs,
+    permissions: Vec<Permission>,
+    password: impl FnOnce() -> Result<Option<SecretString>>,
+    cx: &Context,
+) -> Result<DoneOutput> {
+    if !args.access.is_empty() {
+        let account = plan(args, permissions, cx).await?;
+        if account.has_own_role() && cx.must_ask(args.guard) {
+            account.confirm(cx)?;
+        }
+        return add_with_access(args.name()?, password()?, &account, cx).await;
+    }
+
+    let password = password()?;
     cx.identify()?;
     check_root(args, cx).await?;
-    printer.run(add(name, password, cx)).await
+    // Only --if-absent has connected before the prompt for the password.
+    let connection = if args.if_absent { cx.connection_after_prompt() } else { cx.connection() };
+    create(args.name()?, password, &mut connection.auth().await?).await
 }
 
 /// Refuses a root without a password, unless another user has the role root.
@@ -88,21 +162,19 @@ async fn check_root(args: &AddArgs, cx: &Context) -> Result<()> {
     require_root_certificate("replace --no-password with --new-password-file FILE", args.force, cx)
 }
 
-async fn plan(args: &AddArgs, cx: &Context) -> Result<Account> {
+async fn plan(args: &AddArgs, permissions: Vec<Permission>, cx: &Context) -> Result<Account> {
     let name = args.name()?;
-    let permissions = args.access.permissions(name, cx)?;
     cx.identify()?;
     check_root(args, cx).await?;
     Account::plan(name, permissions, &args.access.role, &mut connect(cx).await?).await
 }
 
-async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
-    let name = args.name()?;
-    let account = plan(args, cx).await?;
-    if account.has_own_role() && cx.must_ask(args.guard) {
-        account.confirm(cx)?;
-    }
-    let password = args.password(cx)?;
+async fn add_with_access(
+    name: &str,
+    password: Option<SecretString>,
+    account: &Account,
+    cx: &Context,
+) -> Result<DoneOutput> {
     let mut auth = cx.connection_after_prompt().auth().await?;
     // The user comes last, so that the same command can continue after a failure.
     account.create_roles(&mut auth).await?;

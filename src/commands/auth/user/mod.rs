@@ -2,6 +2,7 @@
 
 mod account;
 pub mod add;
+mod existing;
 pub mod new_password;
 pub mod output;
 

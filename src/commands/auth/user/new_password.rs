@@ -39,6 +39,10 @@ impl NewPasswordOptions {
         self.new_password_file.is_some() || self.new_password_stdin
     }
 
+    pub(super) fn prompts(&self) -> bool {
+        self.interactive && !self.names_source()
+    }
+
     /// Reads the password of the user `name`.
     pub(super) fn password(&self, name: &str, cx: &Context) -> Result<SecretString> {
         let password = if let Some(path) = &self.new_password_file {

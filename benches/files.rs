@@ -72,8 +72,8 @@ fn write_service(folder: &Path, number: u64, version: usize, is_document: bool) 
     }
 }
 
-/// Each run changes 10 keys. `expand` gives five keys for each file and `json` one, so each takes
-/// turns with a raw directory that has as many keys.
+/// Each run changes 10 keys. `expand` gives five keys for each file and `json` and `merge` one, so
+/// each takes turns with a raw directory that has as many keys.
 fn deploy_documents() {
     for files in [1_000, 10_000] {
         let cluster = Cluster::start(&newest(), 1, &[]);
@@ -83,6 +83,7 @@ fn deploy_documents() {
             ("expand", files, 5 * files),
             ("raw", files / 5, files),
             ("json", files, files),
+            ("merge", files, files),
         ];
         let mut runs = cases.map(|_| Runs::default());
         for run in 0..=REPETITIONS {

@@ -2,6 +2,7 @@
 
 mod consumers;
 mod documents;
+mod patroni;
 mod recipe;
 mod transaction;
 

@@ -22,7 +22,7 @@ pub struct Document {
     pub(super) records: Vec<Record>,
     /// Sorted by folder. Empty for a flat format, such as .env.
     pub(super) outline: Vec<Part>,
-    /// With `--documents json`, the key's name and its value, instead of records.
+    /// With `--documents json` or `merge`, the key's name and its value, instead of records.
     pub(super) json: Option<(Vec<u8>, JsonValue)>,
     /// Whether it is an export, whose keys have their prefix already. It is not read then.
     pub is_export: bool,

@@ -15,29 +15,8 @@ use super::document::Document;
 use super::file_value::value_of_file;
 use super::scope::Scope;
 use super::source::Source;
-use crate::records::{JsonValue, Part, Shape};
-
-/// The wanted value of a key.
-pub(super) struct Value<'a> {
-    pub(super) bytes: Cow<'a, [u8]>,
-    origin: Origin<'a>,
-}
-
-enum Origin<'a> {
-    /// A raw file, a flat format or `--set`.
-    Single,
-    Tree(&'a Document),
-    Json(Box<Cow<'a, JsonValue>>),
-}
-
-impl Value<'_> {
-    /// Whether the stored value needs no write. Programs rewrite their JSON, so only its meaning
-    /// counts.
-    pub(super) fn equals(&self, stored: &[u8]) -> bool {
-        *self.bytes == *stored
-            || matches!(&self.origin, Origin::Json(json) if JsonValue::of_stored(stored).is_some_and(|stored| stored == ***json))
-    }
-}
+use super::value::Value;
+use crate::records::{JsonValue, Layout, Part, Shape};
 
 /// The result of the sources so far. Names are keys without the prefix.
 #[derive(Default)]
@@ -75,13 +54,14 @@ impl<'a> Merged<'a> {
                 self.add_container(part, document);
             }
             for record in &document.records {
-                let origin =
-                    if document.is_tree() { Origin::Tree(document) } else { Origin::Single };
-                self.values
-                    .insert(&record.key, Value { bytes: record.value.as_slice().into(), origin });
+                if document.is_tree() {
+                    self.values.insert(&record.key, Value::Tree(&record.value, document));
+                } else {
+                    self.set(&record.key, record.value.as_slice().into());
+                }
             }
             if let Some((name, json)) = &document.json {
-                self.patch(name, json, document)?;
+                self.patch(name, json, document, source.layout)?;
             }
         }
         Ok(())
@@ -89,7 +69,7 @@ impl<'a> Merged<'a> {
 
     /// Sets one key, and leaves the keys under it alone.
     pub(super) fn set(&mut self, name: &'a [u8], bytes: Cow<'a, [u8]>) {
-        self.values.insert(name, Value { bytes, origin: Origin::Single });
+        self.values.insert(name, Value::Single(bytes));
     }
 
     /// Removes the keys of earlier sources that the document replaces.
@@ -111,10 +91,7 @@ impl<'a> Merged<'a> {
                     }
                 }
                 Shape::Map | Shape::Items => {
-                    let is_value = self
-                        .values
-                        .get(name)
-                        .is_some_and(|it| matches!(it.origin, Origin::Tree(_)));
+                    let is_value = matches!(self.values.get(name), Some(Value::Tree(..)));
                     if is_value && *shape == Shape::Items && self.is_list(folder) {
                         let (file, name) = (&document.name, printable(name));
                         return Err(Error::failed(format!("line {line} of {file} changes single items of '{name}', but --lists json stores that list as one value"))
@@ -170,8 +147,8 @@ impl<'a> Merged<'a> {
             return;
         }
         for name in names_under(folder, &self.values) {
-            let origin = self.values.get(name).map(|value| &value.origin);
-            if matches!(origin, Some(Origin::Tree(document)) if document.has_container(folder)) {
+            let value = self.values.get(name);
+            if matches!(value, Some(Value::Tree(_, document)) if document.has_container(folder)) {
                 self.remove(name);
             }
         }
@@ -188,22 +165,33 @@ impl<'a> Merged<'a> {
         true
     }
 
-    /// Sets a JSON value, or merges it into the one of an earlier document.
-    fn patch(&mut self, name: &'a [u8], patch: &'a JsonValue, document: &Document) -> Result<()> {
-        let json = match self.values.remove(name).map(|value| value.origin) {
-            None => Box::new(Cow::Borrowed(patch)),
-            Some(Origin::Json(mut json)) => {
-                json.to_mut().patch(patch);
-                json
+    /// Sets a JSON value, or adds it to what earlier documents have for the same key.
+    fn patch(
+        &mut self,
+        name: &'a [u8],
+        patch: &'a JsonValue,
+        document: &Document,
+        layout: Layout,
+    ) -> Result<()> {
+        if layout == Layout::Merge && !patch.is_map() {
+            let message = format!("{} is a list, but --documents merge needs a map", document.name);
+            return Err(
+                Error::failed(message).hint("use --documents json to replace the whole value")
+            );
+        }
+        match self.values.get_mut(name) {
+            None if layout == Layout::Merge => {
+                _ = self.values.insert(name, Value::Patches(vec![patch]))
             }
-            Some(Origin::Single | Origin::Tree(_)) => {
+            None => _ = self.values.insert(name, Value::Json(Box::new(Cow::Borrowed(patch)))),
+            Some(Value::Patches(patches)) => patches.push(patch),
+            Some(Value::Json(json)) => json.to_mut().patch(patch),
+            Some(Value::Single(_) | Value::Tree(..)) => {
                 let (file, name) = (&document.name, printable(name));
                 return Err(Error::failed(format!("{file} cannot be merged into '{name}', which is a raw file in an earlier source"))
                     .hint("give the earlier file the extension .json, or remove the extension of the later one to replace it"));
             }
-        };
-        let bytes = json.to_text().into_bytes().into();
-        self.values.insert(name, Value { bytes, origin: Origin::Json(json) });
+        }
         Ok(())
     }
 

@@ -14,6 +14,7 @@ mod send;
 mod simulation;
 mod source;
 mod stretches;
+mod value;
 
 use std::time::Duration;
 

@@ -9,8 +9,8 @@ use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::merge::Value;
 use super::stretches::Stretches;
+use super::value::{Update, Value};
 use super::{Desired, Source};
 use crate::CountedKeys;
 use crate::KeyChange;
@@ -81,6 +81,8 @@ pub(super) struct Planner<'a> {
     surplus: CountedKeys,
     /// The keys whose JSON object or array is replaced with something that is not JSON.
     broken_json: CountedKeys,
+    /// The keys that `--documents merge` would have to replace.
+    unmergeable: CountedKeys,
     /// Whether a key of the sources exists in the cluster.
     has_common_key: bool,
     plan: Plan,
@@ -94,6 +96,7 @@ impl<'a> Planner<'a> {
             excluded: &desired.scope.excluded,
             surplus: CountedKeys::default(),
             broken_json: CountedKeys::default(),
+            unmergeable: CountedKeys::default(),
             has_common_key: false,
             plan: Plan::default(),
         }
@@ -103,7 +106,7 @@ impl<'a> Planner<'a> {
     pub(super) fn add(&mut self, current: PbKeyValue) {
         let name = current.key.trim_prefix(self.desired.scope.prefix.as_slice());
         while let Some((name, value)) = self.rest.next_if(|(next, _)| **next < name) {
-            self.add_new(name, &value.bytes);
+            self.add_new(name, &value.when_new());
         }
         self.pass_excluded(&current.key);
         let wanted = self.rest.next_if(|(next, _)| **next == name).map(|(_, value)| value);
@@ -111,8 +114,9 @@ impl<'a> Planner<'a> {
         let has_lease = current.lease != 0;
         let plan = &mut self.plan;
 
-        match wanted {
-            Some(value) if value.equals(&current.value) => {
+        let update = wanted.map(|value| value.update_of(&current.value));
+        match &update {
+            Some(Update::Equal) => {
                 plan.counts.equal += 1;
                 if has_lease {
                     plan.stretches.cut(current.mod_revision);
@@ -124,8 +128,11 @@ impl<'a> Planner<'a> {
                 plan.leased.add(&current.key);
                 self.keep(&current);
             }
-            Some(Value { bytes: value, .. }) => {
+            Some(Update::To(value) | Update::Unmergeable(value)) => {
                 plan.counts.changed += 1;
+                if matches!(update, Some(Update::Unmergeable(_))) {
+                    self.unmergeable.add(&current.key);
+                }
                 if JsonValue::is_object_or_array(&current.value) && !JsonValue::is_valid(value) {
                     self.broken_json.add(&current.key);
                 }
@@ -176,7 +183,7 @@ impl<'a> Planner<'a> {
 
     pub(super) fn finish(mut self, revision: i64) -> Plan {
         while let Some((name, value)) = self.rest.next() {
-            self.add_new(name, &value.bytes);
+            self.add_new(name, &value.when_new());
         }
         self.plan.revision = revision;
         self.plan.counts.ignored = self.desired.ignored;
@@ -186,6 +193,7 @@ impl<'a> Planner<'a> {
             self.wrong_deletions(),
             self.desired.empty_map.clone(),
             self.broken_json(),
+            self.unmergeable_keys(),
             self.surplus_keys(),
         ];
         Plan { refusals: refusals.into_iter().flatten().collect(), ..self.plan }
@@ -287,6 +295,15 @@ impl<'a> Planner<'a> {
         let danger = format!("the plan replaces JSON with invalid JSON in {}", self.broken_json);
         let remedy = "check the syntax of the new value, and look for an empty file, a merge conflict or a byte order mark";
         (self.broken_json.count > 0).then(|| Refusal::new(danger, remedy))
+    }
+
+    fn unmergeable_keys(&self) -> Option<Refusal> {
+        let danger = format!(
+            "the documents cannot be merged into {}, because the stored value is not a JSON object",
+            self.unmergeable
+        );
+        let remedy = "check the prefix, or use --documents json to replace the whole value";
+        (self.unmergeable.count > 0).then(|| Refusal::new(danger, remedy))
     }
 
     fn surplus_keys(&self) -> Option<Refusal> {

@@ -74,7 +74,7 @@ impl Source {
             }
             let (text, name) = (std::mem::take(&mut file.value), shown_path(path, &file.key));
             let options = ReadOptions { format: Some(format), columns: None, ..options.clone() };
-            documents.push(if layout == Layout::Json {
+            documents.push(if layout.gives_json() {
                 Document::read_json(&text, name, &beginning, &options)?
             } else {
                 Document::read(text.as_slice(), name, &beginning, options)?

@@ -44,7 +44,7 @@ impl JsonValue {
             }
         }
         // TOML parses a text with only comments as an empty table.
-        only.take_if(|value| format == RecordFormat::Toml && *value == Self::Map(IndexMap::new()));
+        only.take_if(|value| format == RecordFormat::Toml && *value == Self::empty_map());
         Ok(only)
     }
 
@@ -133,6 +133,14 @@ impl JsonValue {
         }
     }
 
+    pub(crate) fn empty_map() -> Self {
+        Self::Map(IndexMap::new())
+    }
+
+    pub(crate) fn is_map(&self) -> bool {
+        matches!(self, Self::Map(_))
+    }
+
     /// Applies a JSON merge patch, as defined by RFC 7396.
     pub(crate) fn patch(&mut self, patch: &Self) {
         let Self::Map(changes) = patch else {
@@ -143,12 +151,12 @@ impl JsonValue {
             _ => IndexMap::new(),
         };
         for (name, change) in changes {
-            if *change == Self::Null {
-                fields.shift_remove(name);
-            } else {
+            if *change != Self::Null {
                 fields.entry(name.clone()).or_insert(Self::Null).patch(change);
             }
         }
+        // Remove all fields in one pass, because each single removal would move the later ones.
+        fields.retain(|name, _| changes.get(name) != Some(&Self::Null));
         *self = Self::Map(fields);
     }
 

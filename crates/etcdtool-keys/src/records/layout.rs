@@ -25,14 +25,21 @@ pub enum Layout {
     Expand,
     /// Each document is one key with JSON text: cart
     Json,
+    /// Like json, but the stored fields that no document names are kept
+    Merge,
 }
 
 impl Layout {
+    /// Whether each document is one key with JSON text.
+    pub fn gives_json(self) -> bool {
+        matches!(self, Self::Json | Self::Merge)
+    }
+
     fn extensions(self) -> impl Iterator<Item = (&'static str, RecordFormat)> {
         EXTENSIONS.into_iter().take(match self {
             Self::Raw => 0,
             Self::Expand => EXTENSIONS.len(),
-            Self::Json => TREES,
+            Self::Json | Self::Merge => TREES,
         })
     }
 
@@ -57,7 +64,7 @@ impl Layout {
     /// The paths of all files that could give the key with this name.
     pub(crate) fn files_for(self, name: &[u8]) -> Vec<Vec<u8>> {
         let stems = match self {
-            Self::Raw | Self::Json => vec![name],
+            Self::Raw | Self::Json | Self::Merge => vec![name],
             Self::Expand => {
                 memchr::memchr_iter(b'/', name).map(|slash| name.split_at(slash).0).collect()
             }

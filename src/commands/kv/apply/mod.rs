@@ -55,11 +55,12 @@ pub struct ApplyArgs {
     /// Put the keys under PREFIX, such as app/
     #[arg(long, value_name = "PREFIX", required = true, add = Candidates::Keys)]
     prefix: OsString,
-    /// How to read a directory: raw, expand or json
+    /// How to read a directory: raw, expand, json or merge
     ///
     /// With raw, the default, each file is one key. With expand, a file cart.yaml that contains
     /// `port: 80` gives the key cart/port. With json, it gives the key cart with the value
-    /// {"port":80}.
+    /// {"port":80}. With merge, it sets the field port in the JSON object that the key cart has, and
+    /// keeps the other fields.
     ///
     /// Documents are the files that end in .yaml, .yml, .json or .toml, and with expand also in
     /// .env or .properties. Other files are always single keys.

@@ -69,14 +69,15 @@ fn check_flags(args: &ApplyArgs, has_directory: bool, file: Option<&Path>) -> Re
                 "check the paths; a file that you pass as a source is always read as a document",
             ));
     }
-    if layout == Layout::Json && !args.set.is_empty() {
-        return Err(Error::usage("--set cannot be combined with --documents json")
+    if layout.gives_json() && !args.set.is_empty() {
+        return Err(Error::usage("--set cannot be combined with --documents json or merge")
             .hint("put the change into a document in a later directory"));
     }
     if let Some(file) = file {
-        if layout == Layout::Json {
+        if layout.gives_json() {
+            let file = file.display();
             let message =
-                format!("--documents json needs directories, but {} is not one", file.display());
+                format!("--documents json and merge need directories, but {file} is not one");
             return Err(
                 Error::usage(message).hint("each document's key is its path within the directory")
             );
@@ -87,7 +88,7 @@ fn check_flags(args: &ApplyArgs, has_directory: bool, file: Option<&Path>) -> Re
     let used: &[&str] = match layout {
         Layout::Raw => &[],
         Layout::Expand => &["--encoding", "--lists"],
-        Layout::Json => &["--encoding"],
+        Layout::Json | Layout::Merge => &["--encoding"],
     };
     let format = args.reading.format.filter(|_| !args.reading.reads_directories());
     let unused = args.reading.text_flags().find(|flag| !used.contains(flag));

@@ -96,6 +96,28 @@ fn json_gives_one_merged_key_for_each_document() {
 }
 
 #[test]
+fn merge_keeps_the_fields_that_no_document_names() {
+    let server = SERVERS.newest();
+    let stored = r#"{"pause": true, "db": {"work_mem": "8MB", "rate": 0.50}, "ttl": 30}"#;
+    put(server, "merge/config", stored);
+    let checkout = checkout(&[
+        ("base/config.yaml", "ttl: 30\ndb: {rate: 0.5}\n"),
+        ("prod/config.yaml", "db: {work_mem: null}\n"),
+        ("prod/new.toml", "a = 1\n"),
+        ("list/config.json", "[1]"),
+    ]);
+    let flags = "--prefix merge/ --documents merge --prune";
+    checkout.run(&format!("apply base {flags} --dry-run --exit-code")).expect(0);
+    checkout.run(&format!("apply base prod {flags}")).expect(0);
+    assert_eq!(state("merge/"), r#"config {"pause":true,"db":{"rate":0.5},"ttl":30} new {"a":1}"#);
+
+    assert_refused(&checkout, &format!("list {flags}"), 1, &["list/config.json"]);
+    assert_refused(&checkout, &format!("base {flags} --set a=1"), 2, &["--set"]);
+    put(server, "merge/config", "ttl: 30");
+    assert_refused(&checkout, &format!("base {flags}"), 5, &["merge/config"]);
+}
+
+#[test]
 fn ignored_or_excluded_document_protects_its_keys() {
     let kept = ["legacy/a", "locked/a", "secrets/db/password", "vault/pay/TOKEN"];
     put_all("protect/", &kept);

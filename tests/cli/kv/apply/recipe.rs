@@ -13,9 +13,13 @@ fn first_line(heading: &str) -> String {
 /// Saves the files of a program's recipe, and runs its command. Returns that command's arguments.
 pub(super) fn follow_recipe(program: &str, checkout: &Checkout, cluster: &Cluster) -> String {
     write_files(&section("deploy", program), &checkout.path(""));
-    let line = first_line(program);
-    shell(&checkout.path(""), &line).at(cluster).run().expect(0);
-    line.replace("etcdtool ", "")
+    let script = recipe(program);
+    shell(&checkout.path(""), &script).at(cluster).run().expect(0);
+    script.trim().replace("etcdtool ", "")
+}
+
+pub(super) fn recipe(program: &str) -> String {
+    scripts(&section("deploy", program)).swap_remove(0)
 }
 
 #[test]
@@ -24,13 +28,17 @@ fn recipes_for_apisix_and_patroni_leave_the_programs_own_keys_alone() {
     for key in ["/apisix/routes/", "/service/shop/initialize"] {
         put(&cluster, key, "own");
     }
+    // A key that exists before Patroni's first start would make it skip its bootstrap settings.
+    write_files(&section("deploy", "Patroni"), &checkout.path(""));
+    shell(&checkout.path(""), &recipe("Patroni")).at(&cluster).run().expect(4);
+    put(&cluster, "/service/shop/config", r#"{"pause":true}"#);
     for program in ["APISIX", "Patroni"] {
         follow_recipe(program, &checkout, &cluster);
     }
     let expected = [
         "own",
         r#"{"uri":"/shop/*","upstream":{"type":"roundrobin","nodes":{"127.0.0.1:8080":1}}}"#,
-        r#"{"ttl":30,"postgresql":{"parameters":{"max_connections":200,"hot_standby":"on"}}}"#,
+        r#"{"pause":true,"ttl":30,"postgresql":{"parameters":{"max_connections":200,"hot_standby":"on"}}}"#,
         "own\n",
     ];
     assert_eq!(stdout_of(&cluster, "get / --prefix --print-value-only"), expected.join("\n"));

@@ -249,6 +249,40 @@ fn convert_to_json(rng: &mut Rng) {
     assert_eq!(first.counts.changed, usize::from(stored != expected), "only the meaning counts");
 }
 
+fn merge_into_stored(rng: &mut Rng) {
+    let scope = Scope::new("app/".into(), Vec::new()).unwrap();
+    let documents = Vec::from_iter((0..rng.usize(1..4)).map(|_| random_map(rng, 2, true)));
+    let source = |document: &Value| {
+        let files = [("doc.yaml".to_owned(), document.to_string())];
+        directory(files.into(), Layout::Merge, &scope).unwrap()
+    };
+    let inputs = inputs(documents.iter().map(source).collect(), Layout::Merge, rng.bool());
+    let desired = Desired::new(&scope, &inputs).unwrap();
+
+    let mut stored = rng.bool().then(|| random_value(rng, 3, true));
+    if let Some(Value::Object(fields)) = &mut stored {
+        fields.insert("pause".to_owned(), json!(true));
+    }
+    let before =
+        cluster_of(stored.iter().map(|it| ("app/doc".to_owned(), format!("{it:#}"))).collect());
+    let expected = documents.iter().fold(stored.clone(), |it, patch| Some(merge_patch(it, patch)));
+
+    let first = plan(&desired, &before);
+    let after = applied(&first, &before);
+    let value: Value = values_of(&after)["app/doc"].parse().unwrap();
+    let is_object = stored.as_ref().is_some_and(Value::is_object);
+    assert_eq!(value.get("pause").is_some(), is_object, "a field that no document names stays");
+    assert_eq!(Some(value), expected);
+    assert_eq!(first.changes.is_empty(), stored == expected, "only the meaning counts");
+    assert_eq!(first.refusals.len(), usize::from(stored.is_some() && !is_object));
+    assert!(plan(&desired, &after).changes.is_empty(), "a second run writes nothing");
+}
+
+#[test]
+fn merged_documents_patch_the_stored_value_one_after_the_other() {
+    for_each_seed(2000, merge_into_stored);
+}
+
 #[test]
 fn expanded_documents_are_merged_as_helm_merges_values() {
     for_each_seed(2000, expand);

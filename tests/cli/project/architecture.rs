@@ -295,6 +295,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
     ("crates/etcdtool-keys/src/records/directory.rs", "values, which keep their bytes"),
     ("crates/etcdtool-cluster/src/playground/", "its own files"),
+    ("src/commands/kv/apply/single_keys.rs", "a value, which is read like a raw file"),
     ("src/commands/maintenance/snapshot/check/boot.rs", "the output of `etcd --version`"),
     ("src/settings/context/stdin.rs", "standard input as bytes"),
 ];

@@ -18,7 +18,7 @@ pub struct Inputs {
     pub layout: Layout,
     /// Set if a source is a directory.
     pub patterns: Option<Patterns>,
-    /// The names and values of `--set`.
+    /// The names and values of `--set`, `--set-env` and `--set-file`.
     pub settings: Vec<Record>,
     pub keeps_newline: bool,
     pub prunes: bool,

@@ -3,7 +3,7 @@
 use std::io::BufRead;
 
 use etcdtool_client::base::files::peek;
-use etcdtool_client::base::printable;
+use etcdtool_client::base::{Refusal, printable};
 use etcdtool_client::{Error, Result};
 
 use crate::import::RepeatedKeys;
@@ -14,6 +14,9 @@ use crate::records::{
 
 /// Only a text that is shorter than this many bytes is checked for being blank.
 const MAX_BLANK: usize = 64 << 10;
+
+/// How each value begins that SOPS has encrypted.
+const SOPS_VALUE: &str = "ENC[AES256_GCM,data:";
 
 #[derive(Debug, Default)]
 pub struct Document {
@@ -81,6 +84,19 @@ impl Document {
         let json =
             value.map_err(|error| error.explained(&name))?.map(|value| (key.to_vec(), value));
         Ok(Self { name, json, ..Self::default() })
+    }
+
+    /// Refuses a document that SOPS has not decrypted, whose ciphertext would replace the secrets.
+    pub(super) fn encryption_refusal(&self) -> Option<Refusal> {
+        let is_encrypted =
+            self.records.iter().any(|it| it.value.starts_with(SOPS_VALUE.as_bytes()))
+                || self.json.as_ref().is_some_and(|(_, json)| json.has_text(SOPS_VALUE));
+        is_encrypted.then(|| {
+            Refusal::new(
+                format!("{} is still encrypted by SOPS", self.name),
+                "decrypt it first, or list it in .etcdignore and pass its secrets with --set-env",
+            )
+        })
     }
 
     /// The names of its keys.

@@ -6,7 +6,7 @@ use encoding_rs::{Encoding, UTF_8};
 
 /// A single line of text loses its line break and its byte order mark, because editors and `echo`
 /// add them. Every other file keeps its bytes.
-pub(super) fn value_of_file(content: &[u8]) -> Cow<'_, [u8]> {
+pub fn value_of_file(content: &[u8]) -> Cow<'_, [u8]> {
     let (encoding, mark) = Encoding::for_bom(content).unwrap_or((UTF_8, 0));
     let text =
         encoding.decode_without_bom_handling_and_without_replacement(content.split_at(mark).1);

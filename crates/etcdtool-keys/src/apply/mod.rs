@@ -22,7 +22,7 @@ use etcdtool_client::kv::GetRequest;
 use etcdtool_client::{Connection, Result};
 
 pub use self::desired::{Desired, Inputs};
-pub use self::file_value::without_final_line_break;
+pub use self::file_value::{value_of_file, without_final_line_break};
 use self::plan::Planner;
 pub use self::plan::{Counts, Plan};
 pub use self::scope::Scope;

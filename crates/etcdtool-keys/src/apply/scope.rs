@@ -4,8 +4,6 @@ use etcdtool_client::base::{Refusal, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
-use crate::records::Record;
-
 /// The keys that a run may read and change.
 #[derive(Clone, Debug)]
 pub struct Scope {
@@ -62,28 +60,18 @@ impl Scope {
         self.excluded.iter().map(|excluded| excluded.trim_prefix(self.prefix.as_slice()))
     }
 
-    /// Parses the `NAME=VALUE` of `--set`. Errors do not show the value, which can be a secret.
-    pub fn setting(&self, word: &[u8]) -> Result<Record> {
-        let mut parts = word.splitn(2, |byte| *byte == b'=');
-        let (Some(name @ [_, ..]), Some(value)) = (parts.next(), parts.next()) else {
-            return Err(
-                Error::usage("--set needs NAME=VALUE").hint("for example, --set image/tag=v2")
-            );
-        };
-        let has_prefix = !self.prefix.is_empty() && name.starts_with(&self.prefix);
-        let (problem, hint) = if value.is_empty() {
-            ("has an empty value", "check whether a variable is unset")
-        } else if has_prefix || name.starts_with(b"/") {
-            (
-                "begins with the prefix or with a slash",
-                "write only the part of the key after --prefix",
-            )
-        } else if self.excludes(name) {
-            ("is excluded", "remove either --set or --exclude")
-        } else {
-            return Ok(Record { key: name.to_vec(), value: value.to_vec(), ..Record::default() });
-        };
-        Err(Error::usage(format!("--set '{}' {problem}", printable(name))).hint(hint))
+    /// Checks the name of a key that `flag`, such as `--set`, gives a value.
+    pub fn check_name(&self, flag: &str, name: &[u8]) -> Result<()> {
+        let shown = printable(name);
+        if !self.prefix.is_empty() && name.starts_with(&self.prefix) || name.starts_with(b"/") {
+            let message = format!("{flag} '{shown}' begins with the prefix or with a slash");
+            return Err(Error::usage(message).hint("write only the part of the key after --prefix"));
+        }
+        if self.excludes(name) {
+            let error = Error::usage(format!("{flag} '{shown}' is excluded"));
+            return Err(error.hint(format!("remove either {flag} or --exclude")));
+        }
+        Ok(())
     }
 
     /// The parts of the prefix around the excluded ones, in ascending order.

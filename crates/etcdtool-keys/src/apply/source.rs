@@ -41,11 +41,15 @@ impl Source {
         if let Some(flaw) = FlawKind::of_content(&start) {
             refuse(flaw.refusal(&name))?;
         }
-        Ok(Self { documents: vec![Document::read(file, name, b"", options)?], ..Self::default() })
+        let document = Document::read(file, name, b"", options)?;
+        if let Some(refusal) = document.encryption_refusal() {
+            refuse(refusal)?;
+        }
+        Ok(Self { documents: vec![document], ..Self::default() })
     }
 
     /// Parses the documents of the directory at `path`, except those that `scope` excludes.
-    /// `refuse` decides about each sign of an incomplete checkout, before anything is parsed.
+    /// `refuse` decides about each sign of an incomplete checkout.
     pub fn of_directory(
         mut directory: Directory,
         path: &Path,
@@ -79,6 +83,9 @@ impl Source {
             } else {
                 Document::read(text.as_slice(), name, &beginning, options)?
             });
+        }
+        for refusal in documents.iter().filter_map(Document::encryption_refusal) {
+            refuse(refusal)?;
         }
 
         let source = Self { directory: Some(directory), layout, documents, ignored_documents };

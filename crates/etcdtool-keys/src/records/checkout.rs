@@ -27,7 +27,7 @@ pub enum FlawKind {
 
 impl FlawKind {
     /// The flaw of a file that begins with these bytes, if it has one.
-    pub(crate) fn of_content(start: &[u8]) -> Option<Self> {
+    pub fn of_content(start: &[u8]) -> Option<Self> {
         if start
             .strip_prefix(LFS_POINTER)
             .is_some_and(|rest| rest.trim_ascii_start().starts_with(b"oid "))
@@ -38,7 +38,7 @@ impl FlawKind {
     }
 
     /// The refusal for the file or folder with this name.
-    pub(crate) fn refusal(self, name: &str) -> Refusal {
+    pub fn refusal(self, name: &str) -> Refusal {
         let (problem, remedy) = match self {
             Self::UnfetchedSubmodule => (
                 "is a Git submodule that was not fetched",

@@ -141,6 +141,16 @@ impl JsonValue {
         matches!(self, Self::Map(_))
     }
 
+    /// Whether any text in it, at any depth, begins with `start`.
+    pub(crate) fn has_text(&self, start: &str) -> bool {
+        match self {
+            Self::Text(text) => text.starts_with(start),
+            Self::List(items) => items.iter().any(|item| item.has_text(start)),
+            Self::Map(fields) => fields.values().any(|field| field.has_text(start)),
+            _ => false,
+        }
+    }
+
     /// Applies a JSON merge patch, as defined by RFC 7396.
     pub(crate) fn patch(&mut self, patch: &Self) {
         let Self::Map(changes) = patch else {

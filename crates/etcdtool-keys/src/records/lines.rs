@@ -7,7 +7,7 @@ use super::error::{HAS_NUL, not_utf_8};
 
 /// The maximum line length in bytes. etcd accepts 1.5 MiB requests by default, and JSON escapes can
 /// make them six times as large.
-pub(super) const MAX_LINE: usize = 64 << 20;
+pub const MAX_LINE: usize = 64 << 20;
 
 /// The error for a line or a value that is longer than [`MAX_LINE`].
 pub(super) fn too_long(subject: &str) -> String {

@@ -54,6 +54,7 @@ pub(crate) use self::json_value::JsonValue;
 use self::jsonl::Jsonl;
 use self::key_list::KeyList;
 pub use self::layout::Layout;
+pub use self::lines::MAX_LINE;
 pub use self::patterns::Patterns;
 use self::properties::Properties;
 pub use self::tree::Lists;

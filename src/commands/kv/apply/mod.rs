@@ -1,6 +1,7 @@
 //! `apply`: makes a prefix match directories and files.
 
 pub mod output;
+mod single_keys;
 mod sources;
 
 use std::ffi::OsString;
@@ -19,6 +20,7 @@ use etcdtool_keys::records::Layout;
 use tokio_util::sync::CancellationToken;
 
 use self::output::ApplyOutput;
+use self::single_keys::SingleKeys;
 use super::shared::fence::FenceOptions;
 use super::shared::file_options::FileOptions;
 use super::shared::stoppable::{report_interruption, run_until_signal};
@@ -34,6 +36,7 @@ Examples:
   etcdtool apply config/ prod/ --prefix app/ --documents expand --prune
   etcdtool apply config/ prod.yaml --prefix app/ --exclude app/jobs/
   etcdtool apply config/ --prefix app/ --set image/tag=v2
+  etcdtool apply config/ --prefix app/ --set-env db/password=DB_PASSWORD
 
 The plan lists each key that is added (+), changed (~) or deleted (-), and is written in one
 transaction. Unchanged keys and keys with a lease are never written. Paths and their keys are
@@ -66,9 +69,8 @@ pub struct ApplyArgs {
     /// .env or .properties. Other files are always single keys.
     #[arg(long, value_name = "MODE", value_enum, hide_possible_values = true)]
     documents: Option<Layout>,
-    /// Set the key NAME under --prefix, after all sources; can be repeated
-    #[arg(long, value_name = "NAME=VALUE")]
-    set: Vec<OsString>,
+    #[command(flatten)]
+    single_keys: SingleKeys,
     /// Delete keys under --prefix that are not in the sources
     #[arg(long)]
     prune: bool,
@@ -87,6 +89,8 @@ pub struct ApplyArgs {
     #[command(flatten)]
     reading: FileOptions,
     /// Show the changed lines of each value; may reveal secrets
+    ///
+    /// The keys of --set-env and --set-file are shown without their values.
     #[arg(long)]
     values: bool,
     /// With --dry-run, exit with code 5 if a key would change
@@ -155,6 +159,7 @@ pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Resul
     let mut output = ApplyOutput {
         plan: &plan,
         with_values: args.values,
+        secret_keys: args.single_keys.secret_keys(&scope)?,
         dry_run: args.guard.dry_run,
         revision: None,
         undo_command: None,

@@ -16,6 +16,7 @@ const ONLY_LINE_BREAK: &str = "only the final line break differs";
 pub(super) struct ApplyOutput<'a> {
     pub(super) plan: &'a Plan,
     pub(super) with_values: bool,
+    pub(super) secret_keys: Vec<Vec<u8>>,
     pub(super) dry_run: bool,
     pub(super) revision: Option<i64>,
     pub(super) undo_command: Option<String>,
@@ -53,6 +54,10 @@ fn is_only_line_break(change: &KeyChange) -> bool {
 }
 
 impl ApplyOutput<'_> {
+    fn shows_values(&self, change: &KeyChange) -> bool {
+        self.with_values && !self.secret_keys.iter().any(|key| key == change.key())
+    }
+
     fn summary(&self) -> String {
         let Counts { added, changed, deleted, equal, ignored, kept } = self.plan.counts;
         format!(
@@ -64,7 +69,7 @@ impl ApplyOutput<'_> {
 impl View for ApplyOutput<'_> {
     fn view(&self) -> ApplyDocument<'_> {
         let changes = self.plan.changes.iter().map(|change| PlannedChange {
-            difference: DiffDocument::of_change(change, self.with_values),
+            difference: DiffDocument::of_change(change, self.shows_values(change)),
             only_line_break: is_only_line_break(change),
         });
         ApplyDocument {
@@ -85,8 +90,11 @@ impl Output for ApplyOutput<'_> {
             if is_only_line_break(change) {
                 write!(out, " ({ONLY_LINE_BREAK})")?;
             }
+            if self.with_values && !self.shows_values(change) {
+                write!(out, " (secret, not shown)")?;
+            }
             writeln!(out)?;
-            if self.with_values {
+            if self.shows_values(change) {
                 write_values(&difference, out)?;
             }
         }

@@ -10,20 +10,18 @@ use etcdtool_keys::apply::{Inputs, Scope, Source};
 use etcdtool_keys::import::file_notice;
 use etcdtool_keys::records::{Directory, Layout, Patterns};
 
-use super::ApplyArgs;
+use super::{ApplyArgs, single_keys};
 use crate::commands::kv::shared::file_options::is_plain_directory;
 use crate::commands::kv::shared::notices::{report_notices, report_repeated};
 use crate::settings::context::Context;
-use crate::settings::options::bytes_of;
 
-/// Reads all sources, their patterns and `--set`.
+/// Reads all sources, their patterns and the single keys.
 pub(super) fn read(args: &ApplyArgs, scope: &Scope, cx: &Context) -> Result<Inputs> {
     let is_directory = |path: &Path| args.reading.reads_directories() || is_plain_directory(path);
     let (directories, files): (Vec<_>, Vec<_>) =
         args.sources.iter().map(PathBuf::as_path).partition(|path| is_directory(path));
     check_flags(args, !directories.is_empty(), files.first().copied())?;
-    let settings =
-        args.set.iter().map(|word| scope.setting(&bytes_of(word))).collect::<Result<_>>()?;
+    let settings = single_keys::read(args, scope, cx)?;
     let patterns = if directories.is_empty() { None } else { Some(Patterns::read(directories)?) };
 
     let layout = args.documents.unwrap_or_default();
@@ -69,9 +67,13 @@ fn check_flags(args: &ApplyArgs, has_directory: bool, file: Option<&Path>) -> Re
                 "check the paths; a file that you pass as a source is always read as a document",
             ));
     }
-    if layout.gives_json() && !args.set.is_empty() {
-        return Err(Error::usage("--set cannot be combined with --documents json or merge")
-            .hint("put the change into a document in a later directory"));
+    if layout.gives_json()
+        && let Some(flag) = args.single_keys.given_flag()
+    {
+        return Err(Error::usage(format!(
+            "{flag} cannot be combined with --documents json or merge"
+        ))
+        .hint("put the change into a document in a later directory"));
     }
     if let Some(file) = file {
         if layout.gives_json() {

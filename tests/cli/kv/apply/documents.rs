@@ -5,7 +5,7 @@ use std::fs;
 use super::{Checkout, SERVERS, put_all, state};
 use crate::support::{put, run};
 
-fn checkout(files: &[(&str, &str)]) -> Checkout {
+pub(super) fn checkout(files: &[(&str, &str)]) -> Checkout {
     let checkout = Checkout::with(&[]);
     for (path, text) in files {
         checkout.write(path, text.as_bytes());
@@ -15,7 +15,7 @@ fn checkout(files: &[(&str, &str)]) -> Checkout {
 
 /// Checks that the line and its preview fail alike, and that the error has all of `facts`.
 #[track_caller]
-fn assert_refused(checkout: &Checkout, line: &str, code: i32, facts: &[&str]) {
+pub(super) fn assert_refused(checkout: &Checkout, line: &str, code: i32, facts: &[&str]) {
     for preview in ["", "--dry-run"] {
         let refused = checkout.run(&format!("apply {line} {preview}"));
         assert_eq!(refused.code, code, "{refused}");

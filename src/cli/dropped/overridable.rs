@@ -9,8 +9,8 @@ use crate::settings::table::setting_named;
 #[rustfmt::skip]
 const OVERRIDABLE: &[&str] = &[
     // Formats
-    "by", "columns", "conflict-exit-code", "documents", "encoding", "exit-codes", "format", "lists", "order", "separator",
-    "sort-by",
+    "by", "columns", "conflict-exit-code", "documents", "empty-maps", "encoding", "exit-codes", "format", "lists", "order",
+    "separator", "sort-by",
     // Limits
     "bump-revision", "consistency", "count", "depth", "fail-on", "if-free", "if-size", "in-flight", "jobs", "keep",
     "keep-changes", "keep-daily", "keep-hourly", "keep-last", "keep-monthly", "keep-weekly", "keep-within", "keep-yearly",

@@ -4,6 +4,7 @@ mod consumers;
 mod documents;
 mod patroni;
 mod recipe;
+mod rules;
 mod secrets;
 mod transaction;
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use clap::ValueEnum;
 use etcdtool_client::base::{Refusal, counted, printable};
 use etcdtool_client::{Error, Result};
 
@@ -10,12 +11,23 @@ use super::scope::Scope;
 use super::source::Source;
 use crate::records::{Directory, Layout, Patterns, Record, check_path};
 
+/// What happens to a map that gives no key.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
+pub enum EmptyMaps {
+    #[default]
+    Refuse,
+    Skip,
+}
+
 /// Everything that decides which keys are wanted.
 #[derive(Debug, Default)]
 pub struct Inputs {
     /// A later source overrides an earlier one.
     pub sources: Vec<Source>,
     pub layout: Layout,
+    /// Whether `--documents` was given.
+    pub is_layout_chosen: bool,
+    pub empty_maps: EmptyMaps,
     /// Set if a source is a directory.
     pub patterns: Option<Patterns>,
     /// The names and values of `--set`, `--set-env` and `--set-file`.
@@ -45,13 +57,19 @@ impl<'a> Desired<'a> {
             merged.add(source, scope, inputs.keeps_newline)?;
         }
         let mut only_set = BTreeSet::new();
-        for Record { key, value, .. } in &inputs.settings {
+        for Record { key, .. } in &inputs.settings {
             if !merged.values.contains_key(key.as_slice()) {
+                check_dots(key, &merged)?;
                 only_set.insert(key.as_slice());
             }
+        }
+        for Record { key, value, .. } in &inputs.settings {
             merged.set(key, value.as_slice().into());
         }
-        let empty_map = empty_map(&merged, scope);
+        let empty_map = match inputs.empty_maps {
+            EmptyMaps::Refuse => empty_map(&merged, scope),
+            EmptyMaps::Skip => None,
+        };
 
         let directories =
             Vec::from_iter(inputs.sources.iter().filter_map(|it| it.directory.as_ref()));
@@ -72,40 +90,92 @@ impl<'a> Desired<'a> {
         if name.is_empty() {
             return false;
         }
-        let Some(patterns) = &self.inputs.patterns else {
+        if self.inputs.patterns.is_none() || self.is_removed(name) {
             return true;
+        }
+        let is_possible = if has_double_slash(name) {
+            // Only a path or a URL that is a name in a document gives such a key.
+            self.merged.is_in_map(name)
+        } else {
+            let files = || self.inputs.layout.files_for(name);
+            !name.ends_with(b"/")
+                && (check_path(name).is_ok() || files().iter().any(|it| check_path(it).is_ok()))
         };
-        self.is_removed(name) || (!name.ends_with(b"/") && !self.is_ignored(name, patterns))
+        is_possible && !self.is_protected(name)
     }
 
-    /// Whether the patterns protect the key, judging by all files that could give it.
+    /// Whether the patterns protect the key. A name such as `http://host/password` is also checked
+    /// with single slashes, because patterns are written for paths.
+    pub(super) fn is_protected(&self, name: &[u8]) -> bool {
+        let Some(patterns) = &self.inputs.patterns else {
+            return false;
+        };
+        let parts = name.split(|byte| *byte == b'/').filter(|part| !part.is_empty());
+        self.is_ignored(name, patterns)
+            || has_double_slash(name)
+                && self.is_ignored(&Vec::from_iter(parts).join(&b'/'), patterns)
+    }
+
+    /// Whether the patterns hide the name, judging by all files that could give it.
     fn is_ignored(&self, name: &[u8], patterns: &Patterns) -> bool {
-        let mut files = self.inputs.layout.files_for(name);
-        files.retain(|path| check_path(path).is_ok());
+        let files = self.inputs.layout.files_for(name);
+        let mut valid = files.iter().filter(|path| check_path(path).is_ok()).peekable();
         // A pattern such as `*.json` matches a possible file of almost every key, so it protects
         // only the keys of the files that exist.
         let protects = |path: &Vec<u8>| {
             patterns.hides_by_name(path)
                 || self.inputs.sources.iter().any(|it| it.has_ignored(path))
         };
-        files.iter().all(|path| patterns.hides(path)) || files.iter().any(protects)
+        (valid.peek().is_some() && valid.all(|path| patterns.hides(path)))
+            || files.iter().any(protects)
     }
 
     /// Whether an overlay or a shorter list has removed this name, which the merge does not have.
     pub(super) fn is_removed(&self, name: &[u8]) -> bool {
-        self.merged.removed.contains(name) || self.is_list_item(name)
+        self.merged.removed.contains(name) || self.list_items(name).next().is_some()
     }
 
-    /// Whether the name is an item of a list in a document, or lies below one.
-    fn is_list_item(&self, name: &[u8]) -> bool {
+    /// Whether the name belongs to an item that its list no longer has.
+    pub(super) fn is_in_dropped_item(&self, name: &[u8]) -> bool {
+        self.list_items(name).any(|item| !self.merged.has_name(item))
+    }
+
+    /// The items of the documents' lists that the name is, or lies under.
+    fn list_items<'n>(&self, name: &'n [u8]) -> impl Iterator<Item = &'n [u8]> {
         let ends = memchr::memchr_iter(b'/', name).map(|slash| slash + 1);
-        [0].into_iter().chain(ends).any(|end| {
+        [0].into_iter().chain(ends).filter_map(move |end| {
             let (list, rest) = name.split_at(end);
-            let index = rest.split(|byte| *byte == b'/').next().unwrap_or_default();
-            self.merged.lists.contains(list)
-                && !index.is_empty()
-                && index.iter().all(u8::is_ascii_digit)
+            let index = rest.split(|byte| *byte == b'/').next()?;
+            let is_index = !index.is_empty() && index.iter().all(u8::is_ascii_digit);
+            name.get(..end + index.len()).filter(|_| is_index && self.merged.lists.contains(list))
         })
+    }
+}
+
+fn has_double_slash(name: &[u8]) -> bool {
+    name.array_windows().any(|pair| pair == b"//")
+}
+
+/// Rejects Helm's spelling `image.tag` of the name `image/tag`, which would add a key that nobody
+/// reads.
+fn check_dots(name: &[u8], merged: &Merged<'_>) -> Result<()> {
+    let is_meant = |other: &[u8]| {
+        other.len() == name.len()
+            && name
+                .iter()
+                .zip(other)
+                .all(|(own, other)| own == other || (own, other) == (&b'.', &b'/'))
+    };
+    match merged.values.keys().find(|other| is_meant(other)) {
+        Some(meant) => {
+            let message = format!(
+                "cannot set '{}': the sources call it '{}'",
+                printable(name),
+                printable(meant)
+            );
+            Err(Error::usage(message).hint("separate nested names with slashes"))
+        }
+        None => Ok(()),
     }
 }
 
@@ -122,5 +192,8 @@ fn empty_map(merged: &Merged<'_>, scope: &Scope) -> Option<Refusal> {
     if others > 0 {
         danger += &format!("; the same goes for {}", counted(others, "other map", "other maps"));
     }
-    Some(Refusal::new(danger, "write \"\" for a key with an empty value, or delete the line"))
+    Some(Refusal::new(
+        danger,
+        "write \"\" for a key with an empty value, or add --empty-maps skip to leave such maps out",
+    ))
 }

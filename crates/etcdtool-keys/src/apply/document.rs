@@ -8,7 +8,7 @@ use etcdtool_client::{Error, Result};
 
 use crate::import::RepeatedKeys;
 use crate::records::{
-    FileWarning, JsonValue, Part, ReadOptions, Record, RecordError, RecordFormat, Records,
+    FileWarning, JsonValue, Part, ReadOptions, Record, RecordError, RecordFormat, Records, is_json,
     open_text,
 };
 
@@ -42,7 +42,7 @@ impl Document {
         folder: &[u8],
         options: ReadOptions,
     ) -> Result<Self> {
-        let text = open_unless_blank(input, &name, &options)?;
+        let text = open_unless_failed(input, &name, &options)?;
         let options = ReadOptions { is_overlay: true, ..options };
         let mut records = Records::open(text, &options).map_err(|error| error.explained(&name))?;
         let mut document = Self { name, is_export: records.header().is_some(), ..Self::default() };
@@ -79,7 +79,7 @@ impl Document {
         key: &[u8],
         options: &ReadOptions,
     ) -> Result<Self> {
-        let text = open_unless_blank(input, &name, options)?;
+        let text = open_unless_failed(input, &name, options)?;
         let value = JsonValue::read(text, options.format.unwrap_or(RecordFormat::Tree));
         let json =
             value.map_err(|error| error.explained(&name))?.map(|value| (key.to_vec(), value));
@@ -115,9 +115,9 @@ impl Document {
     }
 }
 
-/// Decodes a document, and fails if it is what a failed template or a wrong path in jq leaves
-/// behind. As an overlay, that would silently deploy the values of the base.
-fn open_unless_blank<'a>(
+/// Decodes a document, and fails if it is what a failed template or download, or a wrong path in
+/// jq, leaves behind. As an overlay, that would silently deploy the values of the base.
+fn open_unless_failed<'a>(
     input: impl BufRead + Send + 'a,
     name: &str,
     options: &ReadOptions,
@@ -131,6 +131,14 @@ fn open_unless_blank<'a>(
         return Err(Error::failed(format!("{name} {problem}")).hint(
             "check the program that wrote it; for a document without keys, write a comment, or {} in JSON",
         ));
+    }
+
+    // YAML would accept the text of a failed download, such as `404: Not Found`.
+    let has_json_name = name.to_ascii_lowercase().ends_with(".json");
+    if has_json_name && options.format.is_none_or(|it| it == RecordFormat::Tree) && !is_json(&start)
+    {
+        return Err(Error::failed(format!("{name} is not a JSON object or array"))
+            .hint("check the program that wrote it; if it is YAML, give it the extension .yaml"));
     }
     Ok(text)
 }

@@ -79,7 +79,7 @@ impl<'a> Merged<'a> {
             match shape {
                 Shape::List => _ = self.clear(folder),
                 Shape::Null => {
-                    if !self.clear(folder) && !scope.excludes(folder) {
+                    if !self.clear(folder) && !self.has_removed(folder) && !scope.excludes(folder) {
                         let message = format!(
                             "the null on line {line} of {} removes nothing: no earlier source has '{}'",
                             document.name,
@@ -113,6 +113,28 @@ impl<'a> Merged<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Whether an overlay has removed the folder's name, or a key under it.
+    fn has_removed(&self, folder: &[u8]) -> bool {
+        let mut later = self.removed.range::<[u8], _>((Included(folder), Unbounded));
+        self.removed.contains(folder.trim_suffix(b"/"))
+            || later.next().is_some_and(|name| name.starts_with(folder))
+    }
+
+    /// Whether the name has a value, a map or a list, or keys under it.
+    pub(super) fn has_name(&self, name: &[u8]) -> bool {
+        let folder = [name, b"/"].concat();
+        self.values.contains_key(name)
+            || self.containers.contains_key(folder.as_slice())
+            || under(&folder, &self.values).next().is_some()
+    }
+
+    /// Whether the name lies in a map of a document. The top of a file that is a source does not
+    /// count, because it spans the whole prefix.
+    pub(super) fn is_in_map(&self, name: &[u8]) -> bool {
+        let mut folders = memchr::memchr_iter(b'/', name).map(|slash| name.split_at(slash + 1).0);
+        folders.any(|folder| self.containers.contains_key(folder) && !self.is_list(folder))
     }
 
     fn is_list(&self, folder: &[u8]) -> bool {

@@ -6,6 +6,7 @@
 mod desired;
 mod document;
 mod file_value;
+mod forgotten_layout;
 mod merge;
 mod plan;
 mod scope;
@@ -21,7 +22,7 @@ use std::time::Duration;
 use etcdtool_client::kv::GetRequest;
 use etcdtool_client::{Connection, Result};
 
-pub use self::desired::{Desired, Inputs};
+pub use self::desired::{Desired, EmptyMaps, Inputs};
 pub use self::file_value::{value_of_file, without_final_line_break};
 use self::plan::Planner;
 pub use self::plan::{Counts, Plan};

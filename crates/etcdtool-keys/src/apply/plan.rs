@@ -1,6 +1,6 @@
 //! Compares the desired state with the keys of the cluster, and finds what forbids the changes.
 
-use std::collections::{BTreeSet, btree_map};
+use std::collections::btree_map;
 use std::iter::Peekable;
 
 use etcd_client::proto::PbKeyValue;
@@ -9,6 +9,7 @@ use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::forgotten_layout::ForgottenLayout;
 use super::stretches::Stretches;
 use super::value::{Update, Value};
 use super::{Desired, Source};
@@ -17,7 +18,7 @@ use crate::KeyChange;
 use crate::kubernetes::BrokenObjects;
 use crate::mirror::is_checkpoint;
 use crate::pruning::{other_pages, outside_of_directories};
-use crate::records::{FileWarning, JsonValue, Layout};
+use crate::records::{FileWarning, JsonValue};
 
 /// The number of keys by what happens to them.
 #[derive(Clone, Copy, Debug, Default, Serialize, JsonSchema)]
@@ -79,6 +80,9 @@ pub(super) struct Planner<'a> {
     excluded: &'a [Vec<u8>],
     /// The keys that stay in the cluster although an overlay or a shorter list has removed them.
     surplus: CountedKeys,
+    /// The keys that an overlay or a list removes although the patterns protect them.
+    protected: CountedKeys,
+    forgotten_layout: ForgottenLayout<'a>,
     /// The keys whose JSON object or array is replaced with something that is not JSON.
     broken_json: CountedKeys,
     /// The keys that `--documents merge` would have to replace.
@@ -95,6 +99,8 @@ impl<'a> Planner<'a> {
             rest: desired.merged.values.iter().peekable(),
             excluded: &desired.scope.excluded,
             surplus: CountedKeys::default(),
+            protected: CountedKeys::default(),
+            forgotten_layout: ForgottenLayout::new(desired),
             broken_json: CountedKeys::default(),
             unmergeable: CountedKeys::default(),
             has_common_key: false,
@@ -141,16 +147,28 @@ impl<'a> Planner<'a> {
                 self.change(Some(current), Some(new));
             }
             None if has_lease || is_checkpoint(&current.value) => self.keep(&current),
-            None if self.desired.inputs.prunes && self.desired.speaks_for(name) => {
-                plan.counts.deleted += 1;
-                self.change(Some(current), None);
+            None => self.add_other(current),
+        }
+    }
+
+    /// Takes a permanent key that the sources do not have.
+    fn add_other(&mut self, current: PbKeyValue) {
+        let desired = self.desired;
+        let name = current.key.trim_prefix(desired.scope.prefix.as_slice());
+        self.forgotten_layout.add_other_key(name, desired);
+        let is_removed = desired.is_removed(name);
+        if is_removed && desired.is_protected(name) && !desired.is_in_dropped_item(name) {
+            self.protected.add(&current.key);
+        }
+
+        if desired.inputs.prunes && desired.speaks_for(name) {
+            self.plan.counts.deleted += 1;
+            self.change(Some(current), None);
+        } else {
+            if is_removed {
+                self.surplus.add(&current.key);
             }
-            None => {
-                if self.desired.is_removed(name) {
-                    self.surplus.add(&current.key);
-                }
-                self.keep(&current);
-            }
+            self.keep(&current);
         }
     }
 
@@ -189,30 +207,32 @@ impl<'a> Planner<'a> {
         self.plan.counts.ignored = self.desired.ignored;
         let refusals = [
             self.doubled_prefix(),
-            self.forgotten_layout(),
+            self.forgotten_layout.refusal(&self.desired.scope.prefix, |name| self.is_added(name)),
             self.wrong_deletions(),
             self.desired.empty_map.clone(),
             self.broken_json(),
             self.unmergeable_keys(),
+            self.protected_keys(),
             self.surplus_keys(),
         ];
         Plan { refusals: refusals.into_iter().flatten().collect(), ..self.plan }
     }
 
+    fn is_added(&self, name: &[u8]) -> bool {
+        let key = [&self.desired.scope.prefix, name].concat();
+        let found = self.plan.changes.binary_search_by(|change| change.key().cmp(&key));
+        found
+            .ok()
+            .and_then(|index| self.plan.changes.get(index))
+            .is_some_and(|it| it.current.is_none())
+    }
+
     /// Detects a source with whole keys, whose `app/a` would become `app/app/a`.
     fn doubled_prefix(&self) -> Option<Refusal> {
         let prefix = self.desired.scope.prefix.as_slice();
-        let is_added = |name: &[u8]| {
-            let key = [prefix, name].concat();
-            let found = self.plan.changes.binary_search_by(|change| change.key().cmp(&key));
-            found
-                .ok()
-                .and_then(|index| self.plan.changes.get(index))
-                .is_some_and(|it| it.current.is_none())
-        };
         let has_whole_keys = |source: &Source| {
             source.names().next().is_some()
-                && source.names().all(|name| name.starts_with(prefix) && is_added(name))
+                && source.names().all(|name| name.starts_with(prefix) && self.is_added(name))
         };
         if prefix.is_empty() || !self.desired.inputs.sources.iter().any(has_whole_keys) {
             return None;
@@ -232,33 +252,6 @@ impl<'a> Planner<'a> {
 
     fn deleted_keys(&self) -> impl Iterator<Item = &[u8]> + Clone {
         self.plan.changes.iter().filter(|change| change.wanted.is_none()).map(KeyChange::key)
-    }
-
-    /// Detects a missing `--documents`, which would replace the keys of a document with one key
-    /// that holds the whole file.
-    fn forgotten_layout(&self) -> Option<Refusal> {
-        if self.desired.inputs.layout != Layout::Raw || self.desired.directories.is_empty() {
-            return None;
-        }
-        let deleted = BTreeSet::from_iter(self.deleted_keys());
-        for change in self.plan.changes.iter().filter(|change| change.current.is_none()) {
-            let Some((stem, _)) = Layout::Expand.document(change.key()) else {
-                continue;
-            };
-            let folder = [stem, b"/"].concat();
-            let next = deleted.range(folder.as_slice()..).next();
-            let (key, layout) = match next.filter(|key| key.starts_with(&folder)) {
-                Some(key) => (*key, "expand"),
-                None if deleted.contains(stem) => (stem, "json"),
-                None => continue,
-            };
-            let (file, key) = (printable(change.key()), printable(key));
-            return Some(Refusal::new(
-                format!("the plan stores a whole file as '{file}', and deletes '{key}'"),
-                format!("to read the file as a document, add --documents {layout}"),
-            ));
-        }
-        None
     }
 
     /// The most specific reason why the sources probably do not cover the keys to delete.
@@ -304,6 +297,17 @@ impl<'a> Planner<'a> {
         );
         let remedy = "check the prefix, or use --documents json to replace the whole value";
         (self.unmergeable.count > 0).then(|| Refusal::new(danger, remedy))
+    }
+
+    /// Keeping such a key would be as wrong as deleting it, because it could pass to the next item
+    /// of its list.
+    fn protected_keys(&self) -> Option<Refusal> {
+        let danger = format!(
+            "an overlay or a list removes {} that the patterns of .etcdignore protect",
+            self.protected
+        );
+        let remedy = "to keep such a key, pass it to --exclude; if it is in an item of a list, use a map instead of the list, so that it cannot pass to another item";
+        (self.protected.count > 0).then(|| Refusal::new(danger, remedy))
     }
 
     fn surplus_keys(&self) -> Option<Refusal> {

@@ -28,10 +28,7 @@ pub enum FlawKind {
 impl FlawKind {
     /// The flaw of a file that begins with these bytes, if it has one.
     pub fn of_content(start: &[u8]) -> Option<Self> {
-        if start
-            .strip_prefix(LFS_POINTER)
-            .is_some_and(|rest| rest.trim_ascii_start().starts_with(b"oid "))
-        {
+        if matches!(start.strip_prefix(LFS_POINTER), Some([b'\n' | b'\r', ..])) {
             return Some(Self::LfsPointer);
         }
         start.starts_with(GIT_CRYPT).then_some(Self::Encrypted)

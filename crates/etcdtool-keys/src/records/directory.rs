@@ -52,6 +52,7 @@ impl Directory {
         let listing = Listing::of(Walk { top: path, patterns, is_forced, pass: Pass::Names })?;
         let records = listing.read()?;
         let mut flaws = listing.flaws;
+        flaws.retain(|flaw| !patterns.is_some_and(|it| it.hides_content(&flaw.path)));
         if is_unfetched(path) {
             flaws.push(Flaw { path: Vec::new(), kind: FlawKind::UnfetchedSubmodule });
         }

@@ -5,7 +5,7 @@ use std::io::BufRead;
 use indexmap::IndexMap;
 use serde::de::IgnoredAny;
 
-use super::document::{BLANK, Document, Event, Scalar};
+use super::document::{BLANK, Document, Event, REPEATED_NAME, Scalar};
 use super::tree::{open_document, read_text};
 use super::{RecordError, RecordFormat};
 
@@ -94,7 +94,7 @@ impl JsonValue {
                     let (event, _) = document.next()?.ok_or_else(incomplete)?;
                     let value = Self::read_rest(event, line, document, format)?;
                     if fields.insert(name, value).is_some() {
-                        return Err(RecordError::file(line, "this name occurs twice in its map"));
+                        return Err(RecordError::file(line, REPEATED_NAME));
                     }
                 }
                 Ok(Self::Map(fields))

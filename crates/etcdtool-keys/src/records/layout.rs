@@ -47,8 +47,8 @@ impl Layout {
     pub(crate) fn document(self, path: &[u8]) -> Option<(&[u8], RecordFormat)> {
         self.extensions().find_map(|(extension, format)| {
             let (name, end) = path.split_at(path.len().checked_sub(extension.len())?);
-            let has_stem = !name.is_empty() && !name.ends_with(b"/");
-            (has_stem && end.eq_ignore_ascii_case(extension.as_bytes())).then_some((name, format))
+            (is_stem(name) && end.eq_ignore_ascii_case(extension.as_bytes()))
+                .then_some((name, format))
         })
     }
 
@@ -70,9 +70,14 @@ impl Layout {
             }
         };
         let mut paths = vec![name.to_vec()];
-        for stem in stems {
+        for stem in stems.into_iter().filter(|stem| is_stem(stem)) {
             paths.extend(self.extensions().map(|(end, _)| [stem, end.as_bytes()].concat()));
         }
         paths
     }
+}
+
+/// Whether a document can have this path before its extension. A file named `.env` is not one.
+fn is_stem(path: &[u8]) -> bool {
+    !path.is_empty() && !path.ends_with(b"/")
 }

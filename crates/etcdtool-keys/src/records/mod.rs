@@ -38,6 +38,7 @@ pub use self::checkout::{Flaw, FlawKind};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
 pub use self::directory::Directory;
+pub(crate) use self::document::is_json;
 pub use self::document::node::{Content, Field, Node};
 use self::env::Env;
 pub use self::error::{Problem, RecordError, Remedy, STDIN};

@@ -15,6 +15,8 @@ pub struct Patterns {
     all: Gitignore,
     /// Without the patterns that select files only by their extension, such as `*.json`.
     named: Gitignore,
+    /// The last part of each pattern that begins with `!`.
+    exceptions: Vec<String>,
 }
 
 impl Patterns {
@@ -37,12 +39,17 @@ impl Patterns {
             Error::failed(format!("{place} has an invalid pattern")).local_cause(reason)
         };
         let (mut all, mut named) = (GitignoreBuilder::new("."), GitignoreBuilder::new("."));
+        let mut exceptions = Vec::new();
         let defaults = (String::new(), DEFAULTS.join("\n"));
         for (name, text) in [&defaults].into_iter().chain(files) {
             for (line, number) in text.lines().zip(1..) {
                 let invalid = |reason| invalid(&format!("line {number} of {name}"), reason);
                 let pattern = with_literal_braces(line).map_err(|reason| invalid(reason.into()))?;
                 all.add_line(None, &pattern).map_err(|error| invalid(error.to_string()))?;
+                if let Some(exception) = line.trim_end().strip_prefix('!') {
+                    exceptions
+                        .extend(exception.trim_suffix('/').rsplit('/').next().map(str::to_owned));
+                }
                 if has_name(line) {
                     named.add_line(None, &pattern).map_err(|error| invalid(error.to_string()))?;
                 }
@@ -51,7 +58,7 @@ impl Patterns {
         let build = |builder: GitignoreBuilder| {
             builder.build().map_err(|error| invalid(FILE, error.to_string()))
         };
-        Ok(Self { all: build(all)?, named: build(named)? })
+        Ok(Self { all: build(all)?, named: build(named)?, exceptions })
     }
 
     /// Whether the patterns match this path itself, whatever they say of its folders.
@@ -67,6 +74,19 @@ impl Patterns {
     /// Whether a pattern hides the file by its name or its folder, and not only by its extension.
     pub(crate) fn hides_by_name(&self, path: &[u8]) -> bool {
         self.hides(path) && hides(&self.named, path)
+    }
+
+    /// Whether a pattern such as `vendor/*` hides everything that the folder could contain.
+    /// `folder` ends in a slash.
+    pub(super) fn hides_content(&self, folder: &[u8]) -> bool {
+        // Only a wildcard matches the first two names. An exception matches its own text, unless it
+        // has a class or an escape.
+        let names =
+            ["\u{1}", "\u{1}\u{1}"].into_iter().chain(self.exceptions.iter().map(String::as_str));
+        let mut paths = names.map(|name| (name, [folder, name.as_bytes()].concat()));
+        paths.all(|(name, path)| {
+            !name.contains(['[', '\\']) && self.hides_by_name(&path) && self.matches(&path, true)
+        })
     }
 }
 
@@ -168,6 +188,23 @@ mod tests {
         assert!(!patterns.hides(b"a") && !patterns.hides(b"c"));
         for text in ["/{jobs,locks}/", "*.{md,txt}", "a\0", "a\rb\r", "a\r"] {
             assert!(parse(text).is_err(), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn content_of_a_folder_is_hidden_unless_an_exception_can_apply() {
+        for text in ["vendor/*", "/vendor/**", "!.env\nvendor/*", "vendor/*\n!/docs/a.md"] {
+            assert!(parse(text).unwrap().hides_content(b"vendor/"), "{text}");
+        }
+        for text in [
+            "vendor/?",
+            "vendor/*/",
+            "vendor/*.md",
+            "vendor/*\n!*.yaml",
+            "vendor/*\n!vendor/a/",
+            "vendor/*\n![ab]",
+        ] {
+            assert!(!parse(text).unwrap().hides_content(b"vendor/"), "{text}");
         }
     }
 

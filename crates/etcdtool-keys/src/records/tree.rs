@@ -1,6 +1,6 @@
 //! Documents whose nested names, joined by slashes, are the keys.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::hash::BuildHasher as _;
 use std::io::{BufRead, ErrorKind};
 
@@ -10,7 +10,7 @@ use etcdtool_client::base::golang;
 use etcdtool_client::base::printable;
 use foldhash::quality::RandomState;
 
-use super::document::{self, BLANK, Document, Event};
+use super::document::{self, BLANK, Document, Event, REPEATED_NAME};
 use super::{FileWarning, FirstFew, ReadOptions, Reader, Record, RecordError, RecordFormat};
 
 pub(super) const SEPARATOR: u8 = b'/';
@@ -56,9 +56,11 @@ pub(super) struct Tree {
     path: Vec<u8>,
     levels: Vec<Level>,
     has_ended: bool,
-    /// The line of each key seen, to detect duplicates. Stores hashes, because full keys can take
+    /// The place of each key seen, to detect duplicates. Stores hashes, because full keys can take
     /// far more memory than the document.
-    lines: HashMap<u64, u64>,
+    places: HashMap<u64, Place>,
+    /// The number of maps and lists that have begun.
+    level_count: u32,
     hasher: RandomState,
     /// The paths of the nested maps and lists that are empty.
     empty_paths: FirstFew,
@@ -68,8 +70,18 @@ pub(super) struct Tree {
     outline: Option<Vec<Part>>,
 }
 
+/// Where a key was seen. A document is small enough for these numbers.
+struct Place {
+    line: u32,
+    /// The number of its map or list.
+    level: u32,
+}
+
 /// An open map or list.
 struct Level {
+    number: u32,
+    /// The hashes of the paths of the maps, lists and nulls in this map. Its keys are in `places`.
+    containers: HashSet<u64>,
     /// The length of this level's path.
     length: usize,
     /// The next item's index; none for a map.
@@ -92,7 +104,8 @@ impl Tree {
             path: Vec::new(),
             levels: Vec::new(),
             has_ended: false,
-            lines: HashMap::new(),
+            places: HashMap::new(),
+            level_count: 0,
             hasher: RandomState::default(),
             empty_paths: FirstFew::default(),
             list_folders: Vec::new(),
@@ -124,6 +137,8 @@ impl Tree {
             let name = index.to_string();
             *index += 1;
             self.enter(name.as_bytes());
+        } else if self.repeats_name(&event) {
+            return invalid(REPEATED_NAME);
         }
 
         match event {
@@ -149,7 +164,10 @@ impl Tree {
                 if event == Event::List && !self.is_in_list() {
                     self.list_folders.push(self.folder());
                 }
+                self.level_count += 1;
                 self.levels.push(Level {
+                    number: self.level_count,
+                    containers: HashSet::new(),
                     length: self.path.len(),
                     item: (event == Event::List).then_some(0),
                     is_empty: true,
@@ -159,6 +177,21 @@ impl Tree {
                 Ok(None)
             }
         }
+    }
+
+    /// Notes the name of a value that begins in a map, and returns whether that map already has it.
+    /// Two scalars of the same name are found later, as a duplicate key.
+    fn repeats_name(&mut self, value: &Event) -> bool {
+        let Some(level) = self.levels.last_mut() else {
+            return false;
+        };
+        let hash = || self.hasher.hash_one(&self.path);
+        if matches!(value, Event::Scalar(scalar) if !scalar.is_null()) {
+            return !level.containers.is_empty() && level.containers.contains(&hash());
+        }
+        let hash = hash();
+        !level.containers.insert(hash)
+            || self.places.get(&hash).is_some_and(|it| it.level == level.number)
     }
 
     fn is_in_list(&self) -> bool {
@@ -236,7 +269,13 @@ impl Reader for Tree {
             if self.path.is_empty() {
                 return Err(RecordError::file(line, "its key is empty"));
             }
-            if let Some(first) = self.lines.insert(self.hasher.hash_one(&self.path), line) {
+            let place = Place {
+                line: u32::try_from(line).unwrap_or(u32::MAX),
+                level: self.levels.last().map_or(0, |level| level.number),
+            };
+            if let Some(Place { line: first, .. }) =
+                self.places.insert(self.hasher.hash_one(&self.path), place)
+            {
                 let key = String::from_utf8_lossy(&self.path);
                 let reason = format!(
                     "duplicate key {} (first seen on line {first})",

@@ -14,7 +14,7 @@ use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::kv::missing_in_kine;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::apply::{ConfirmedWrites, Desired, Plan, Scope, read_plan};
+use etcdtool_keys::apply::{ConfirmedWrites, Desired, EmptyMaps, Plan, Scope, read_plan};
 use etcdtool_keys::import::prune::plan::{check_limit, pruned_prefix};
 use etcdtool_keys::records::Layout;
 use tokio_util::sync::CancellationToken;
@@ -69,6 +69,16 @@ pub struct ApplyArgs {
     /// .env or .properties. Other files are always single keys.
     #[arg(long, value_name = "MODE", value_enum, hide_possible_values = true)]
     documents: Option<Layout>,
+    /// What to do with a map that gives no key: refuse (default) or skip
+    #[arg(
+        long,
+        value_name = "ACTION",
+        value_enum,
+        default_value_t,
+        hide_default_value = true,
+        hide_possible_values = true
+    )]
+    empty_maps: EmptyMaps,
     #[command(flatten)]
     single_keys: SingleKeys,
     /// Delete keys under --prefix that are not in the sources

@@ -53,8 +53,16 @@ pub(super) fn read(args: &ApplyArgs, scope: &Scope, cx: &Context) -> Result<Inpu
         }
         sources.push(source);
     }
-    let (keeps_newline, prunes) = (args.keep_newline, args.prune);
-    Ok(Inputs { sources, layout, patterns, settings, keeps_newline, prunes })
+    Ok(Inputs {
+        sources,
+        layout,
+        is_layout_chosen: args.documents.is_some(),
+        empty_maps: args.empty_maps,
+        patterns,
+        settings,
+        keeps_newline: args.keep_newline,
+        prunes: args.prune,
+    })
 }
 
 /// Rejects a flag that does not fit the sources. `file` is the first source that is not a

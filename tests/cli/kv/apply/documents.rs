@@ -45,7 +45,7 @@ fn expand_gives_a_key_for_each_setting() {
     assert_eq!(state("expand/"), format!("{kept} team/web/db/host h"));
     checkout.run(&format!("apply {line} --lists json")).expect(0);
     assert!(state("expand/").contains(r#"cart/hosts ["a","b"] cart/motd"#));
-    assert_refused(&checkout, "config --prefix expand/ --prune", 5, &["--documents expand"]);
+    assert_refused(&checkout, "config --prefix expand/ --prune", 5, &["--documents", "expand"]);
 
     checkout.write("config/cart/port", b"81");
     assert_refused(&checkout, line, 1, &["config/cart.yaml", "config/cart/port"]);
@@ -92,7 +92,7 @@ fn json_gives_one_merged_key_for_each_document() {
             facts,
         );
     }
-    assert_refused(&checkout, "base --prefix json/ --prune", 5, &["--documents json"]);
+    assert_refused(&checkout, "base --prefix json/ --prune", 5, &["--documents", "json"]);
 }
 
 #[test]
@@ -137,8 +137,7 @@ fn ignored_or_excluded_document_protects_its_keys() {
 #[test]
 fn pruning_follows_the_documents_into_lists_and_unusual_names() {
     put_all("unusual/", &["Vault/a", "cart/http://h/password"]);
-    // When a list changes, a key that stayed in an item would end up with another user.
-    put_all("unusual/", &["cart/users/0/name", "cart/users/0/password", "cart/users/1/password"]);
+    put_all("unusual/", &["cart/users/0/name", "cart/users/0/age", "cart/users/1/password"]);
     let checkout = checkout(&[
         ("config/.etcdignore", "password\nVault.YAML\n"),
         ("config/Vault.YAML", "a: 2\n"),
@@ -225,7 +224,8 @@ fn invalid_json_does_not_replace_stored_json() {
 
 #[test]
 fn incomplete_checkout_is_refused_unless_its_path_is_left_out() {
-    let pointer = "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 9\n";
+    let pointer =
+        "version https://git-lfs.github.com/spec/v1\next-0-a sha256:1\noid sha256:4d7a\nsize 9\n";
     for (number, (path, text, fact)) in [
         ("config/sub/big.yaml", pointer, "git lfs pull"),
         ("config/sub/key", "\0GITCRYPT\0nonce", "git-crypt unlock"),

@@ -99,7 +99,8 @@ fn first_keys_do_not_depend_on_the_order_of_the_responses() {
 fn import_checks_a_whole_document_before_it_writes() {
     let server = SERVERS.newest();
     let many: String = (0..5_000).map(|number| format!("  k{number}: x\n")).collect();
-    let json = format!("{{\"late\": {{{}\"k1\": 1, \"k1\": 2}}}}", "\"a\": {},".repeat(9));
+    let maps: String = (0..9).map(|number| format!("\"a{number}\": {{}},")).collect();
+    let json = format!("{{\"late\": {{{maps}\"k1\": 1, \"k1\": 2}}}}");
     for text in [
         &format!("late:\n{many}  k7: twice\n"),
         &format!("late:\n{many}  k: [\n"),

@@ -83,23 +83,23 @@ struct Model {
 }
 
 impl Model {
-    /// Merges `later` into the field `name` of `map`. Returns false if a null removes nothing.
+    /// Merges `later` into the field `name` of `map`. Returns false if a null removes nothing, not
+    /// even one of the keys that were `ever_wanted`.
     fn merge(
         map: &mut Map<String, Value>,
         name: &str,
         key: &str,
         later: &Value,
         raw: &mut Keys,
+        ever_wanted: &BTreeSet<String>,
     ) -> bool {
+        let is_cleared = |other: &String| other == key || other.starts_with(&format!("{key}/"));
         let mut clear = || {
-            let is_cleared = |other: &String, _: &mut String| {
-                other == key || other.starts_with(&format!("{key}/"))
-            };
-            let files = raw.extract_if(.., is_cleared).count();
+            let files = raw.extract_if(.., |other, _| is_cleared(other)).count();
             map.remove(name).is_some() || files > 0
         };
         let fields: Vec<(String, &Value)> = match later {
-            Value::Null => return clear(),
+            Value::Null => return clear() || ever_wanted.iter().any(is_cleared),
             Value::Array(items) => {
                 clear();
                 map.insert(name.to_owned(), json!({LIST: null}));
@@ -120,9 +120,9 @@ impl Model {
             }
         };
         let inner = map[name].as_object_mut().unwrap();
-        fields
-            .iter()
-            .all(|(name, value)| Self::merge(inner, name, &format!("{key}/{name}"), value, raw))
+        fields.iter().all(|(name, value)| {
+            Self::merge(inner, name, &format!("{key}/{name}"), value, raw, ever_wanted)
+        })
     }
 
     fn add_raw(&mut self, name: &str, value: &str) {
@@ -176,8 +176,14 @@ fn expand(rng: &mut Rng) {
         } else {
             let document = random_map(rng, 2, layer > 0);
             if document != json!({}) {
-                is_valid &=
-                    Model::merge(&mut model.tree, "doc", "app/doc", &document, &mut model.raw);
+                is_valid &= Model::merge(
+                    &mut model.tree,
+                    "doc",
+                    "app/doc",
+                    &document,
+                    &mut model.raw,
+                    &ever_wanted,
+                );
             }
             files.insert(
                 format!("doc.{}", rng.choice(["json", "yaml"]).unwrap()),

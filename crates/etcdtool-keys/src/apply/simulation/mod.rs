@@ -151,6 +151,7 @@ fn run(rng: &mut Rng) {
     let first = plan(&desired, &before);
     let after = applied(&first, &before);
     let mut has_surplus = false;
+    let mut removes_protected = false;
     for key in before.keys().chain(after.keys()).chain(wanted.keys()) {
         let (old, new) = (before.get(key), after.get(key));
         let name = key.trim_prefix(PREFIX);
@@ -158,6 +159,10 @@ fn run(rng: &mut Rng) {
             !key.starts_with(PREFIX) || is_excluded(key) || old.is_some_and(|it| it.lease != 0);
         let is_item = has_list && ["hosts/0", "hosts/1", "hosts/2"].contains(&name);
         let is_removed = is_item || removed.contains(key);
+        let is_protected =
+            has_directory && ["b~", ".lock", ".md"].iter().any(|end| name.ends_with(end));
+        removes_protected |=
+            is_removed && is_protected && old.is_some() && !is_foreign && !wanted.contains_key(key);
         match wanted.get(key) {
             _ if is_foreign => assert_eq!(old, new, "{key} belongs to another program"),
             Some(value) if old.is_some_and(|old| old.value == value.as_bytes()) => {
@@ -183,7 +188,7 @@ fn run(rng: &mut Rng) {
     assert_eq!(first.check_leased().is_err(), wanted.iter().any(is_held));
     let is_replaced = after.len() < before.len() + wanted.len()
         && !wanted.keys().any(|key| before.contains_key(key));
-    assert_eq!(!first.refusals.is_empty(), has_surplus || is_replaced);
+    assert_eq!(!first.refusals.is_empty(), has_surplus || is_replaced || removes_protected);
     assert!(plan(&desired, &after).changes.is_empty(), "a second run writes nothing");
 
     for limit in [1, 2, 5, 128] {

@@ -165,7 +165,7 @@ fn reason(kind: SyntaxErrorKind) -> &'static str {
 
 /// Whether a document that starts like this is JSON. YAML also uses braces and brackets but rarely
 /// double-quotes its names, and TOML uses brackets for tables.
-pub(in crate::records) fn is_json(start: &[u8]) -> bool {
+pub(crate) fn is_json(start: &[u8]) -> bool {
     // Treat curly quotes as JSON too, so that the JSON reader can report them as a mistake.
     const QUOTES: [&str; 4] = ["\"", "\u{201c}", "\u{201d}", "\u{201e}"];
     let begins = |text: &[u8], words: &[&str]| {

@@ -10,7 +10,7 @@ use encoding_rs::UTF_8;
 
 use self::bounded::Bounded;
 use self::json::Json;
-pub(super) use self::json::is_json;
+pub(crate) use self::json::is_json;
 pub(super) use self::toml::{is_toml, open_toml};
 use etcdtool_client::base::files::Decoded;
 
@@ -19,6 +19,8 @@ use super::{Input, RecordError};
 
 /// Why `apply` rejects a blank value, which a failed template leaves behind.
 pub(super) const BLANK: &str = "the value is missing: write \"\" for an empty value, or null to remove the key of an earlier source";
+
+pub(super) const REPEATED_NAME: &str = "this name occurs twice in its map";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Event {

@@ -56,16 +56,21 @@ jobs:
           echo "$CA_PEM" > "$ETCDTOOL_CACERT"
           echo "$CERT_PEM" > "$ETCDTOOL_CERT"
           echo "$KEY_PEM" > "$ETCDTOOL_KEY"
-          set -- config/ prod/ --prefix app/ --documents expand --prune --max-deletes 10
+          export SOURCES='config/ prod/'
+          # shellcheck disable=SC2086  # one word for each directory
+          set -- $SOURCES --prefix app/ --documents expand --prune --max-deletes 10
           if [ "$GITHUB_EVENT_NAME" = push ]; then
             # The lock orders the jobs by their arrival, so a slow job could deploy an older commit over a newer one.
+            # Only a later change to the deployed files counts, because some commits start no job of their own.
             # shellcheck disable=SC2016  # lock sets ETCD_LOCK_KEY for its command
             etcdtool lock deploy -- sh -ec '
-              head=$(git ls-remote --exit-code origin "$GITHUB_REF")
-              case $head in
-                "$GITHUB_SHA"*) etcdtool apply "$@" --fence "$ETCD_LOCK_KEY" ;;
-                *) echo "skipping the deploy: $GITHUB_SHA is no longer the head of $GITHUB_REF" ;;
-              esac' sh "$@"
+              git fetch --quiet --no-recurse-submodules origin "$GITHUB_REF"
+              changed=$(git diff --name-only "$GITHUB_SHA" FETCH_HEAD -- $SOURCES .github)
+              if [ -z "$changed" ]; then
+                etcdtool apply "$@" --fence "$ETCD_LOCK_KEY"
+              else
+                echo "skipping the deploy: a later commit on $GITHUB_REF has changed the sources or the workflows"
+              fi' sh "$@"
           else
             etcdtool apply "$@" --dry-run
           fi

@@ -145,7 +145,8 @@ fn every_page_of_the_manual_is_listed_with_a_description() {
         let text = shown.stdout_text();
         assert!(text.lines().any(|line| line == title), "{name}: {text}");
         // A link that is left names a file that the user lacks.
-        assert!(!text.contains(".md") && !text.contains("<!--"), "{name}: {text}");
+        let has_link = text.replace("*.md", "").contains(".md");
+        assert!(!has_link && !text.contains("<!--"), "{name}: {text}");
         count += 1;
     }
     assert!(count > 15, "{count}");

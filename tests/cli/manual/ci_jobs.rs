@@ -146,10 +146,12 @@ fn deploy_job_plans_in_a_pull_request_and_writes_after_the_merge() {
         fs::create_dir(folder.path().join(name)).unwrap();
         fs::write(folder.path().join(name).join("cart.yaml"), format!("port: {name}")).unwrap();
     }
-    // The repository is its own remote, and its branch has one commit after the first.
-    let script = "git init -q -b main && git remote add origin . && for text in old new; do
-        git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m $text
-        git rev-parse HEAD; done";
+    // The repository is its own remote. Its last commit changes nothing that is deployed.
+    let script =
+        "git init -q -b main && git remote add origin . && for name in config prod none; do
+        git add $name 2>/dev/null
+        git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m $name
+        done; git rev-parse HEAD~2 HEAD~1";
     let commits = Program::new("sh", ["-c", script]).in_folder(folder.path()).run().expect(0);
     let (old, new) = commits.stdout_text().trim().split_once('\n').unwrap();
 

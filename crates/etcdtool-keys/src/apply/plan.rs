@@ -244,7 +244,7 @@ impl<'a> Planner<'a> {
         Some(Refusal::new(
             danger,
             format!(
-                "if the source has full key names, use import with --prefix {}",
+                "if the source has full key names, export it again with --strip-prefix {0}, or use import with --prefix {0}",
                 shell_bytes(prefix)
             ),
         ))

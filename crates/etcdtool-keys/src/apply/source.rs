@@ -11,7 +11,9 @@ use etcdtool_client::{Error, Result};
 use super::document::Document;
 use super::scope::Scope;
 use crate::import::Input;
-use crate::records::{Directory, FlawKind, Layout, ReadOptions, Record, RecordError, shown_path};
+use crate::records::{
+    Directory, Layout, ReadOptions, Record, RecordError, WrongContent, shown_path,
+};
 
 /// Enough of a file to recognise a Git LFS pointer.
 const START: usize = 128;
@@ -38,7 +40,7 @@ impl Source {
         let file = BufReader::new(Input::File(path.to_owned()).open(&name)?);
         let (start, file) = peek(file, START)
             .map_err(|error| RecordError::unreadable(1, error).explained(&name))?;
-        if let Some(flaw) = FlawKind::of_content(&start) {
+        if let Some(flaw) = WrongContent::of(&start) {
             refuse(flaw.refusal(&name))?;
         }
         let document = Document::read(file, name, b"", options)?;

@@ -1,9 +1,10 @@
 //! Detects the signs that a directory does not have the files that its repository has.
 
+use std::ffi::OsStr;
 use std::path::Path;
 
 use etcdtool_client::base::files::SavedFile;
-use etcdtool_client::base::{Refusal, printable};
+use etcdtool_client::base::{Refusal, printable, shell_bytes};
 
 const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/v1";
 const GIT_CRYPT: &[u8] = b"\0GITCRYPT\0";
@@ -19,34 +20,35 @@ pub struct Flaw {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FlawKind {
     UnfetchedSubmodule,
-    LfsPointer,
-    Encrypted,
     /// The folder has an `.etcdignore`, which takes effect only at the top.
     NestedPatterns,
+    Content(WrongContent),
 }
 
-impl FlawKind {
+/// What a file has instead of its real content.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WrongContent {
+    LfsPointer,
+    Encrypted,
+}
+
+impl WrongContent {
     /// The flaw of a file that begins with these bytes, if it has one.
-    pub fn of_content(start: &[u8]) -> Option<Self> {
+    pub fn of(start: &[u8]) -> Option<Self> {
         if matches!(start.strip_prefix(LFS_POINTER), Some([b'\n' | b'\r', ..])) {
             return Some(Self::LfsPointer);
         }
         start.starts_with(GIT_CRYPT).then_some(Self::Encrypted)
     }
 
-    /// The refusal for the file or folder with this name.
+    /// The refusal for the file with this name.
     pub fn refusal(self, name: &str) -> Refusal {
         let (problem, remedy) = match self {
-            Self::UnfetchedSubmodule => (
-                "is a Git submodule that was not fetched",
-                "run `git submodule update --init --recursive --force`",
+            Self::LfsPointer => (
+                "is a Git LFS pointer, not the real file",
+                "run `git lfs install --local && git lfs pull`",
             ),
-            Self::LfsPointer => ("is a Git LFS pointer, not the real file", "run `git lfs pull`"),
             Self::Encrypted => ("is still encrypted by git-crypt", "run `git-crypt unlock`"),
-            Self::NestedPatterns => (
-                "has an .etcdignore, which only takes effect in a source's top-level directory",
-                "move its patterns into the top-level .etcdignore",
-            ),
         };
         Refusal::new(format!("{name} {problem}"), remedy)
     }
@@ -61,8 +63,32 @@ impl Flaw {
 
     /// `directory` is the path of the directory that has this flaw.
     pub fn refusal(&self, directory: &Path) -> Refusal {
-        self.kind.refusal(&shown_path(directory, &self.path))
+        let name = shown_path(directory, &self.path);
+        match self.kind {
+            FlawKind::UnfetchedSubmodule => Refusal::new(
+                format!("{name} is a Git submodule that was not fetched"),
+                fetch_hint(&directory.join(&*String::from_utf8_lossy(self.path.trim_suffix(b"/")))),
+            ),
+            FlawKind::NestedPatterns => Refusal::new(
+                format!(
+                    "{name} has an .etcdignore, which only takes effect in a source's top-level directory"
+                ),
+                "move its patterns into the top-level .etcdignore",
+            ),
+            FlawKind::Content(content) => content.refusal(&name),
+        }
     }
+}
+
+/// The command names the submodule, because `--force` would discard the edits in all others.
+fn fetch_hint(submodule: &Path) -> String {
+    let submodule = submodule.canonicalize().unwrap_or_else(|_| submodule.to_owned());
+    let word = |part: Option<&OsStr>| shell_bytes(part.unwrap_or_default().as_encoded_bytes());
+    format!(
+        "run `git -C {} submodule update --init --recursive --force -- {}`",
+        word(submodule.parent().map(Path::as_os_str)),
+        word(submodule.file_name())
+    )
 }
 
 /// The path of a file in a directory, for messages.

@@ -11,7 +11,7 @@ use etcdtool_client::base::{counted, printable};
 use etcdtool_client::{Error, Result};
 use walkdir::cursor::{Cursor, Dir, DirEntry};
 
-use super::checkout::{Flaw, FlawKind, is_unfetched};
+use super::checkout::{Flaw, FlawKind, WrongContent, is_unfetched};
 use super::lines::{MAX_LINE, too_long};
 use super::patterns::{self, Patterns, is_never_read};
 use super::{Record, check_path};
@@ -57,7 +57,7 @@ impl Directory {
             flaws.push(Flaw { path: Vec::new(), kind: FlawKind::UnfetchedSubmodule });
         }
         for record in &records {
-            let kind = FlawKind::of_content(&record.value);
+            let kind = WrongContent::of(&record.value).map(FlawKind::Content);
             flaws.extend(kind.map(|kind| Flaw { path: record.key.clone(), kind }));
         }
 

@@ -34,7 +34,7 @@ use std::path::PathBuf;
 
 pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
 pub(crate) use self::checkout::shown_path;
-pub use self::checkout::{Flaw, FlawKind};
+pub use self::checkout::{Flaw, WrongContent};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
 pub use self::directory::Directory;

@@ -12,7 +12,7 @@ use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::{printable, readable_size};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::apply::{Scope, value_of_file};
-use etcdtool_keys::records::{FlawKind, MAX_LINE, Record};
+use etcdtool_keys::records::{MAX_LINE, Record, WrongContent};
 
 use super::ApplyArgs;
 use crate::settings::context::Context;
@@ -161,7 +161,7 @@ impl Assignment {
             let limit = readable_size(MAX_LINE as u64);
             return Err(self.error(&format!("names a file that is larger than {limit}")));
         }
-        if let Some(flaw) = FlawKind::of_content(&content) {
+        if let Some(flaw) = WrongContent::of(&content) {
             let refusal = flaw.refusal(&format!("the file of {}", self.subject()));
             refusal.unless_forced(args.force, cx.reporter())?;
         }

@@ -49,6 +49,7 @@ fn traefik_serves_the_documents_and_their_overlay() {
     let servers =
         b"loadBalancer:\n  servers: [{url: 'http://127.0.0.1:9'}, {url: 'http://127.0.0.1:10'}]\n";
     checkout.write("traefik/http/services/shop.yaml", servers);
+    checkout.write("traefik/http/README.md", b"As a key, this would stop Traefik from loading.");
     assert_eq!(apply(&line, &checkout, &cluster), 0);
     wait_for("the second router", || served("/routers/debug@etcd").is_some());
 
@@ -103,6 +104,7 @@ fn coredns_answers_with_the_documents_and_their_overlay() {
     let line = follow_recipe("CoreDNS", &checkout, &cluster);
     assert_eq!(resolve("www.example.org", port), Some((60, [192, 0, 2, 2].into())));
     assert_eq!(resolve("old.example.org", port), None);
+    assert_eq!(resolve("example.org", port), Some((60, [192, 0, 2, 1].into())));
 
     checkout.write("prod/org/example/www.json", br#"{"host": "192.0.2.100"}"#);
     assert_eq!(apply(&format!("{line} prod"), &checkout, &cluster), 0);

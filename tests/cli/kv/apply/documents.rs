@@ -227,9 +227,13 @@ fn incomplete_checkout_is_refused_unless_its_path_is_left_out() {
     let pointer =
         "version https://git-lfs.github.com/spec/v1\next-0-a sha256:1\noid sha256:4d7a\nsize 9\n";
     for (number, (path, text, fact)) in [
-        ("config/sub/big.yaml", pointer, "git lfs pull"),
+        ("config/sub/big.yaml", pointer, "git lfs install --local && git lfs pull"),
         ("config/sub/key", "\0GITCRYPT\0nonce", "git-crypt unlock"),
-        ("config/sub/.git", "gitdir: ../../.git/modules/sub", "--init --recursive --force"),
+        (
+            "config/sub/.git",
+            "gitdir: ../../.git/modules/sub",
+            "/config submodule update --init --recursive --force -- sub`",
+        ),
         ("config/sub/.etcdignore", "jobs/\n", ".etcdignore"),
     ]
     .into_iter()

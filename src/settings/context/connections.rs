@@ -1,6 +1,6 @@
 //! The connections of a command.
 //!
-//! Connections differ in their deadline. The client's `connection/deadline.rs` lists the limits.
+//! Connections differ in their deadline. The client's `base/deadline.rs` lists the limits.
 //!
 //! | connection | right for |
 //! |---|---|

@@ -6,12 +6,12 @@ use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint};
 use tonic::Status;
 
+use crate::base::deadline::Deadline;
 use crate::base::error::{Kind, Reason, ServerError, Stage};
 use crate::base::{printable, some_of};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call::denied::{Account, Denied, DeniedUser};
-use crate::connection::deadline::Deadline;
 use crate::kv::KeyRange;
 use crate::rpc::{self, FRAME_HEAD, Rpc};
 use crate::{ConnectionSettings, Error};

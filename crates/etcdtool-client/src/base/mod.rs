@@ -1,6 +1,7 @@
 //! What every other folder uses: errors, exit codes, environment variables, files, processes,
 //! prompts, messages on stderr, and Go's text formats.
 
+pub(crate) mod deadline;
 mod duration_text;
 pub mod env;
 pub mod error;
@@ -8,6 +9,7 @@ pub mod exit;
 pub mod files;
 pub mod golang;
 mod list_text;
+pub(crate) mod member_id;
 mod message;
 pub mod mode;
 mod nearest;
@@ -20,6 +22,7 @@ pub mod process;
 mod progress;
 mod prometheus;
 pub mod prompt;
+pub(crate) mod protection;
 mod refusal;
 mod reporter;
 pub mod runtime;

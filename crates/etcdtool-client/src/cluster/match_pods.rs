@@ -4,8 +4,8 @@
 use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
 use futures_util::future::join_all;
 
+use crate::base::member_id::MemberId;
 use crate::connection::Connection;
-use crate::connection::member_id::MemberId;
 use crate::dial::tunnel::Tunnel;
 use crate::rpc;
 

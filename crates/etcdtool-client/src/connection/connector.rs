@@ -1,5 +1,5 @@
 //! Makes the connections of a command. They share the log-in and the expected cluster.
-//! `deadline.rs` lists their time limits.
+//! `base/deadline.rs` lists their time limits.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;

@@ -22,9 +22,9 @@ use tonic_prost::ProstCodec;
 use tower::{Service, ServiceExt};
 
 use crate::Result;
+use crate::base::deadline::Deadline;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
-use crate::connection::deadline::Deadline;
 use crate::connection::response_end::ENDED_EARLY;
 use crate::connection::session::{self, Session};
 use crate::rpc::{self, Rpc};

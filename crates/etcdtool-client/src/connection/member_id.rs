@@ -8,41 +8,19 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use etcd_client::proto::{PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt, StreamExt};
 use prost::encoding::{WireType, decode_key, decode_varint};
 use tokio::time::timeout;
 
+use crate::base::member_id::MemberId;
 use crate::rpc::FRAME_HEAD;
 
 /// How long to wait for an attempt before starting the next round, because it may have reached a
 /// frozen member.
 const SLOW: Duration = Duration::from_millis(500);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MemberId {
-    pub cluster: u64,
-    pub member: u64,
-}
-
 impl MemberId {
-    /// `None` if either ID is 0, the placeholder that the gRPC proxy and kine send.
-    pub fn new(cluster: u64, member: u64) -> Option<Self> {
-        (cluster != 0 && member != 0).then_some(Self { cluster, member })
-    }
-
-    /// The member that has returned this status.
-    pub fn of(status: &PbStatusResponse) -> Option<Self> {
-        let PbResponseHeader { cluster_id, member_id, .. } = status.header?;
-        Self::new(cluster_id, member_id)
-    }
-
-    /// A member of this list.
-    pub fn listed(list: &PbMemberListResponse, member: u64) -> Option<Self> {
-        Self::new(list.header?.cluster_id, member)
-    }
-
     /// Reads the IDs from the first bytes of a response, where they are the first fields of the
     /// header. The header is nested `depth` messages deep. The member ID can be 0.
     pub(crate) fn in_response(frame: &[u8], depth: usize) -> Option<Self> {
@@ -173,6 +151,7 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
 
 #[cfg(test)]
 mod tests {
+    use etcd_client::proto::PbResponseHeader;
     use std::cell::Cell;
 
     use etcd_client::proto::PbPutResponse;

@@ -3,15 +3,17 @@
 //!
 //! 1. `call/` sends a call. Its `attempts.rs` decides where and when, and its `retry.rs` which
 //!    failures are retried.
-//! 2. `connect.rs` provides the session: `dial/` dials the endpoints, and `login/` logs in.
+//! 2. `connect.rs` provides the session: `dialer.rs` opens it with the streams of `dial/`, and
+//!    `login/` logs in.
 //! 3. `session.rs` sends the call over HTTP/2, and checks that the response is from the expected
 //!    cluster and member. `response_end.rs` recognises a response that breaks off, and
 //!    `call_log.rs` logs the call for `--debug`.
 //! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and
-//!    `auth/permission.rs` add why a call is not answered or not allowed.
+//!    `auth/permission.rs` add why a call is not answered or not allowed, and `call/headline.rs`
+//!    says what it was about.
 //!
-//! `rpc.rs` lists the properties of each RPC that these steps need, `deadline.rs` the time limits,
-//! and `backoff.rs` the pauses.
+//! `rpc.rs` lists the properties of each RPC that these steps need, `base/deadline.rs` the time
+//! limits, and `backoff.rs` the pauses.
 
 pub(crate) mod backoff;
 pub(crate) mod call;
@@ -19,7 +21,7 @@ pub(crate) mod call_log;
 pub(crate) mod cluster_id;
 pub(crate) mod connect;
 pub(crate) mod connector;
-pub(crate) mod deadline;
+pub(crate) mod dialer;
 pub(crate) mod find_member;
 pub(crate) mod grpc;
 pub(crate) mod http_status;
@@ -30,7 +32,6 @@ pub(crate) mod metrics_history;
 pub(crate) mod open_session;
 mod probe;
 pub(crate) mod protected;
-pub(crate) mod protection;
 pub(crate) mod refusals;
 pub(crate) mod response_end;
 pub(crate) mod round_trip;
@@ -49,13 +50,13 @@ use tokio::sync::{Mutex, OnceCell};
 use tokio::time::Instant;
 use tower::util::BoxCloneSyncService;
 
+use crate::base::deadline::Deadline;
 use crate::base::error::ServerError;
 use crate::base::printable;
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::backoff::LONGEST_PAUSE;
 use crate::connection::call::attempts::Endpoints;
 use crate::connection::cluster_id::ExpectedCluster;
-use crate::connection::deadline::Deadline;
 use crate::connection::login::Login;
 use crate::connection::open_session::OpenSession;
 use crate::dial::endpoint::Endpoint;

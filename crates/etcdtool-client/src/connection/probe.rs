@@ -6,10 +6,10 @@ use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
 use http::HeaderValue;
 use prost::Message;
 
+use crate::base::deadline::Deadline;
 use crate::base::error::{Error, ServerError};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
-use crate::connection::deadline::Deadline;
 use crate::connection::open_session::OpenSession;
 use crate::connection::session::Session;
 use crate::protocol::{RangeRequest, is_of_proxy};

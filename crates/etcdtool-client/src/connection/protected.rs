@@ -9,8 +9,8 @@ use futures_util::future::join_all;
 use tokio::sync::OnceCell;
 
 use crate::base::Reporter;
-use crate::connection::deadline::Deadline;
-use crate::connection::protection::Protection;
+use crate::base::deadline::Deadline;
+use crate::base::protection::Protection;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::tunnel::{is_same_host, outside_endpoints};
 use crate::dial::via::Via;

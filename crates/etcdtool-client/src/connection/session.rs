@@ -23,13 +23,14 @@ use tower::Service;
 
 use crate::Error;
 use crate::base::Reporter;
+use crate::base::deadline::Deadline;
 use crate::base::error::{Reason, Stage};
+use crate::base::member_id::MemberId;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call_log::CallLog;
 use crate::connection::cluster_id::ExpectedCluster;
-use crate::connection::deadline::Deadline;
 use crate::connection::http_status::HttpStatus;
-use crate::connection::member_id::{MemberId, WrongMember};
+use crate::connection::member_id::WrongMember;
 use crate::connection::response_end::ResponseEnd;
 use crate::connection::round_trip::RoundTrip;
 use crate::dial::endpoint::Endpoint;

@@ -9,7 +9,7 @@ use http::uri::Authority;
 
 use crate::base::error::Stage;
 use crate::base::exit;
-use crate::connection::member_id::MemberId;
+use crate::base::member_id::MemberId;
 use crate::{Error, Result};
 
 const DEFAULT_PORT: u16 = 2379;

@@ -3,7 +3,7 @@
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 
 use crate::Result;
-use crate::connection::member_id::MemberId;
+use crate::base::member_id::MemberId;
 use crate::dial::endpoint::{Address, Endpoint};
 
 #[derive(Clone, Debug, Default)]

@@ -7,12 +7,13 @@ use http::Uri;
 use hyper_util::client::legacy::connect::{Connected, Connection};
 use tokio_rustls::TlsConnector;
 
+use crate::base::deadline::Deadline;
 use crate::base::error::Stage;
 use crate::base::no_response_within;
 use crate::dial::error::root_cause;
 use crate::dial::socket;
 use crate::dial::trace::Trace;
-use crate::{Deadline, Endpoint, Error, Proxy, Stream, Tls, tls};
+use crate::{Endpoint, Error, Proxy, Stream, Tls, tls};
 
 #[derive(Debug)]
 pub enum SocketError {

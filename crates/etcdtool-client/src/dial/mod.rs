@@ -2,7 +2,6 @@
 //! sockets.
 
 mod addresses;
-pub(crate) mod dialer;
 pub(crate) mod discovery;
 pub(crate) mod dns;
 pub(crate) mod endpoint;

@@ -8,9 +8,9 @@ use serde::Serialize;
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::{ClientConnection, ProtocolVersion};
 
+use crate::base::deadline::Deadline;
 use crate::base::printable;
 use crate::base::process::Log;
-use crate::connection::deadline::Deadline;
 use crate::dial::reset::UnansweredWrites;
 
 /// Part of kubectl's message for a socket that has failed inside the pod.

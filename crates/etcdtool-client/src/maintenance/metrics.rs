@@ -12,8 +12,9 @@ use http::{HeaderValue, Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
 
 use crate::base::error::{Kind, Stage};
+use crate::base::member_id::MemberId;
 use crate::connection::Connection;
-use crate::connection::member_id::{MemberId, WrongMember, search};
+use crate::connection::member_id::{WrongMember, search};
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::root_cause;
 use crate::http1;

@@ -4,9 +4,9 @@
 use tokio::time::Instant;
 use tokio_rustls::rustls::pki_types::ServerName;
 
+use crate::base::deadline::Deadline;
 use crate::base::error::{DialFailure, Kind, Stage};
 use crate::base::no_response_within;
-use crate::connection::deadline::Deadline;
 use crate::dial::error::DialError;
 use crate::dial::first_byte::FirstByte;
 use crate::dial::socket;

@@ -10,15 +10,16 @@ use etcd_client::proto::{PbRangeResponse, PbStatusResponse};
 use tokio::time::Instant;
 
 use crate::base::error::{DialFailure, Kind, ServerError, Stage};
+use crate::base::member_id::MemberId;
 use crate::base::{counted, no_response_within};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call::denied::DeniedUser;
+use crate::connection::dialer::Dialer;
 use crate::connection::login::Token;
-use crate::connection::member_id::{MemberId, search};
+use crate::connection::member_id::search;
 use crate::connection::open_session::OpenSession;
 use crate::connection::session::Session;
-use crate::dial::dialer::Dialer;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::dial::trace::{ConnectionStep, TlsSession, Trace};

@@ -18,7 +18,7 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use super::{Certificate, Recorder, Tls, Verifier, client_config, is_no_tls};
 use crate::Result;
-use crate::connection::deadline::Deadline;
+use crate::base::deadline::Deadline;
 use crate::dial::stream::Stream;
 
 /// How long a server has to close its side after the handshake.

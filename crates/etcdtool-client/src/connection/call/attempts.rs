@@ -16,9 +16,9 @@ use tokio::time::{Instant, sleep, sleep_until};
 use super::call_error::{CallError, Failure};
 use super::retry::{self, Retry};
 use crate::Error;
+use crate::base::deadline::Deadline;
 use crate::base::error::{Kind, ServerError};
 use crate::connection::backoff::Backoff;
-use crate::connection::deadline::Deadline;
 use crate::connection::response_end::Cuts;
 use crate::rpc::Rpc;
 

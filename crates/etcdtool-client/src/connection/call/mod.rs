@@ -31,13 +31,13 @@ use self::attempts::{Attempts, Endpoints, Members, Rules};
 use self::call_error::{CallError, Failure, Notes};
 use self::heavy_read::HeavyRead;
 use crate::Error;
+use crate::base::deadline::Deadline;
 use crate::base::error::ServerError;
 use crate::base::no_response_within;
+use crate::base::protection::Protection;
 use crate::connection::Connection;
-use crate::connection::deadline::Deadline;
 use crate::connection::member_state::MemberState;
 use crate::connection::open_session::OpenSession;
-use crate::connection::protection::Protection;
 use crate::connection::session::{self, REQUIRE_LEADER};
 use crate::rpc::{self, Access, Rpc};
 

@@ -10,8 +10,8 @@ use tokio::time::{sleep, timeout};
 use tonic::Code;
 
 use super::call_error::{CallError, Failure};
+use crate::base::deadline::Deadline;
 use crate::base::error::ServerError;
-use crate::connection::deadline::Deadline;
 use crate::connection::open_session::OpenSession;
 use crate::protocol::RangeRequest;
 use crate::rpc::{self, Access, Rpc};

@@ -16,9 +16,9 @@ use http::HeaderValue;
 use tokio::time::Instant;
 
 use super::call_error::{CallError, Failure, is_server_timeout};
+use crate::base::deadline::Deadline;
 use crate::base::error::ServerError;
 use crate::connection::Connection;
-use crate::connection::deadline::Deadline;
 use crate::connection::login::Token;
 use crate::connection::member_state::MemberState;
 use crate::connection::session::Session;

@@ -9,10 +9,10 @@ use secrecy::SecretString;
 use tokio::time::{Instant, sleep};
 use tonic::Code;
 
+use crate::base::deadline::Deadline;
 use crate::base::error::ServerError;
 use crate::base::printable;
 use crate::connection::call::call_error::{CallError, Failure};
-use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
 use crate::protocol::RangeRequest;
 use crate::rpc;

@@ -20,9 +20,9 @@ use super::stream::Stream;
 use super::trace::{ConnectionStep, Trace};
 use super::via::{Target, Via};
 use crate::base::Reporter;
+use crate::base::deadline::Deadline;
 use crate::base::error::Kind;
-use crate::connection::deadline::Deadline;
-use crate::connection::protection::Protection;
+use crate::base::protection::Protection;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::tls::Tls;
@@ -162,7 +162,7 @@ impl Tunnel {
 
     /// The pod's endpoint with the current certificate name, which changes if another pod has
     /// replaced the original one.
-    pub(super) fn current_endpoint(&self, endpoint: &Endpoint) -> Option<Endpoint> {
+    pub(crate) fn current_endpoint(&self, endpoint: &Endpoint) -> Option<Endpoint> {
         match &self.transport {
             Transport::Kube(kube) if !endpoint.is_advertised() => kube.current_endpoint(endpoint),
             _ => None,

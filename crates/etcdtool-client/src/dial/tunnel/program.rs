@@ -7,9 +7,9 @@ use std::time::{Duration, Instant};
 
 use tokio::time::sleep;
 
+use crate::base::deadline::Deadline;
 use crate::base::process::{BoundChild, Log};
 use crate::base::{Reporter, no_response_within, printable};
-use crate::connection::deadline::Deadline;
 use crate::dial::error::DialError;
 
 /// Timeout for a program that does not prompt. It may need several log-ins, so the dial timeout is

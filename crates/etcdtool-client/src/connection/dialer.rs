@@ -12,18 +12,18 @@ use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
 use tokio_util::io::InspectReader;
 
-use super::socket;
-use super::stream::Stream;
-use super::trace::{ConnectionStep, TlsSession, Trace};
 use crate::base::Reporter;
+use crate::base::deadline::Deadline;
 use crate::base::error::{DialFailure, Stage};
 use crate::connection::cluster_id::ExpectedCluster;
-use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{DialError, NOT_ETCD, root_cause};
 use crate::dial::first_byte::FirstByte;
 use crate::dial::packets::Packets;
+use crate::dial::socket;
+use crate::dial::stream::Stream;
+use crate::dial::trace::{ConnectionStep, TlsSession, Trace};
 use crate::dial::transfer::Transfer;
 use crate::{Certificate, ConnectionSettings, tls};
 

@@ -6,10 +6,9 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 
 use crate::base::Reporter;
-use crate::base::error::{Kind, Reason, Stage};
+use crate::base::error::{Error, Kind, Reason, Result, Stage};
 use crate::base::printable;
 use crate::base::prompt;
-use crate::{Error, Result};
 
 #[derive(Debug)]
 pub struct Protection {

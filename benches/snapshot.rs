@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use etcdtool_client::kv::Write;
-use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
+use etcdtool_keys::write::bulk::{BulkOptions, BulkWriter, Entry};
 
 use crate::measure::side_by_side;
 use crate::support::{Cluster, Link, Program, block_on, connection, drop_in, etcdctl, newest};

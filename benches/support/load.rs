@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use etcdtool_client::kv::Write;
-use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
+use etcdtool_keys::write::bulk::{BulkOptions, BulkWriter, Entry};
 
 use crate::support::{Cluster, block_on, connection};
 

@@ -3,7 +3,7 @@
 
 use std::iter;
 
-use etcdtool_keys::syntax::Syntax;
+use etcdtool_keys::records::syntax::Syntax;
 
 const INDENT: &str = "  ";
 /// Limits the indentation, whose size grows with the square of the depth.

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
-use etcdtool_keys::prefixes::{KeySizes, Prefix};
+use etcdtool_keys::space::prefixes::{KeySizes, Prefix};
 
 use super::{Cell, Table, Text, readable_size};
 

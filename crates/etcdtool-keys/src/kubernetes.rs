@@ -6,7 +6,7 @@ use etcdtool_client::{Connection, Result};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use crate::contents::KUBERNETES;
+use crate::space::contents::KUBERNETES;
 use crate::{ScanOptions, read_keys};
 
 /// Custom resources are stored as JSON.

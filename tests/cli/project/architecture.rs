@@ -118,7 +118,7 @@ fn only_one_file_decides_by_the_words_of_the_server() {
 const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("crates/etcdtool-client/src/", "etcdctl has its own variables, prints control characters, makes no further calls, and has other rules for watches"),
     ("crates/etcdtool-keys/src/mirror/make_mirror.rs", "etcdctl neither repeats writes nor looks for a restore"),
-    ("crates/etcdtool-keys/src/scan/reader.rs", "etcdctl does not count the keys"),
+    ("crates/etcdtool-keys/src/read/scan/reader.rs", "etcdctl does not count the keys"),
     ("src/commands/kv/shared/kubernetes.rs", "etcdctl replaces any value"),
     ("src/commands/kv/txn/input.rs", "requests are parsed as command lines"),
     ("src/commands/shared/line/", "one grammar with a parameter for both programs"),
@@ -291,7 +291,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("crates/etcdtool-cluster/src/recovery/machine.rs", "the system's users and groups"),
     ("src/commands/kv/edit/", "a value, which keeps its bytes"),
     ("src/commands/kv/put/mod.rs", "a value, which keeps its bytes"),
-    ("crates/etcdtool-keys/src/undo_file.rs", "its own files"),
+    ("crates/etcdtool-keys/src/undo/file.rs", "its own files"),
     ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
     ("crates/etcdtool-keys/src/records/directory.rs", "values, which keep their bytes"),
     ("crates/etcdtool-cluster/src/playground/", "its own files"),

@@ -13,7 +13,7 @@ use etcdtool_client::base::mode::Mode;
 use etcdtool_client::kv::Write;
 use etcdtool_client::lease::grant_lease;
 use etcdtool_client::{Connection, ConnectionSettings, Deadline, Endpoint, Login};
-use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
+use etcdtool_keys::write::bulk::{BulkOptions, BulkWriter, Entry};
 use futures_util::{StreamExt, stream};
 
 use super::cluster::Cluster;

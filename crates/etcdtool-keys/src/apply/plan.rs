@@ -17,8 +17,8 @@ use crate::CountedKeys;
 use crate::KeyChange;
 use crate::kubernetes::BrokenObjects;
 use crate::mirror::is_checkpoint;
-use crate::pruning::{other_pages, outside_of_directories};
 use crate::records::{FileWarning, JsonValue};
+use crate::write::pruning::{other_pages, outside_of_directories};
 
 /// The number of keys by what happens to them.
 #[derive(Clone, Copy, Debug, Default, Serialize, JsonSchema)]

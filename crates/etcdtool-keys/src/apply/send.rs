@@ -9,7 +9,7 @@ use tokio_util::sync::CancellationToken;
 use super::Plan;
 use crate::KeyChange;
 use crate::past::deletion::arrange_for_deletion;
-use crate::request_size::{DEFAULT_BYTES, RequestSize};
+use crate::write::request_size::{DEFAULT_BYTES, RequestSize};
 use crate::{Revisions, WriteChecksum};
 
 /// A transaction with nested ones has half of the servers' limit for itself, and half for each of

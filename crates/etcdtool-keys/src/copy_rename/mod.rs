@@ -17,9 +17,9 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
 use etcdtool_client::{Connection, Error, Result};
 
-use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
-use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
+use crate::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
+use crate::write::expiry::LeaseChanges;
 use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
 
 #[derive(Clone)]

@@ -11,8 +11,8 @@ use etcdtool_client::{Error, Result};
 use ring::digest::{Context, SHA256, digest};
 
 use super::{DraftDirectory, Exported};
+use crate::read::scan::Scan;
 use crate::records::{JsonValue, Layout, Written, check_file_name};
-use crate::scan::Scan;
 
 #[derive(Clone, Debug)]
 pub struct FilesExport {

@@ -15,11 +15,11 @@ use tokio::sync::{mpsc, oneshot};
 use tokio_util::sync::CancellationToken;
 
 use crate::Notice;
+use crate::read::scan::{KeySource, Scan, ScanOptions};
 use crate::records::{
     Directory, FileWarning, Header, Problem, ReadOptions, Record, RecordError, RecordFormat,
     Records, open_text,
 };
-use crate::scan::{KeySource, Scan, ScanOptions};
 
 /// The maximum number of records in a chunk.
 const MAX_RECORDS: usize = 2048;

@@ -12,26 +12,26 @@ use etcdtool_client::{Connection, Result};
 use tokio_util::sync::CancellationToken;
 
 use super::atomic::CollectedChanges;
-use super::decision::{Decision, LeaseProblem};
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
-use super::line_writer::{LineChange, LineWriter};
 use super::live_leases::LiveLeases;
 use super::object_probes::ObjectProbes;
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
 use super::rule::Rule;
-use super::stats::{ImportStats, LineProblem};
 use super::{Feed, prune};
 use crate::KeyChange;
 use crate::WriteChecksum;
-use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
-use crate::lookup::{read_keys, without_duplicates};
+use crate::read::lookup::{read_keys, without_duplicates};
+use crate::read::scan::ScanOptions;
 use crate::records::{Header, Record, RecordError, RecordFormat};
-use crate::scan::ScanOptions;
-use crate::undo_file::UndoLog;
+use crate::undo::file::UndoLog;
+use crate::write::decision::{Decision, LeaseProblem};
+use crate::write::expiry::LeaseChanges;
+use crate::write::line_writer::{LineChange, LineWriter};
+use crate::write::stats::{ImportStats, LineProblem};
 
 impl LineChange for Record {
     fn line(&self) -> u64 {

@@ -11,10 +11,10 @@ use super::object_probes::{MAX_FOLDERS, first_folder};
 use super::options::ImportOptions;
 use super::overridden::KeyHash;
 use super::repeated::RepeatedKeys;
-use super::stats::{ImportStats, LineProblem};
 use crate::PrefixUse;
 use crate::kubernetes::is_suspicious;
 use crate::records::{Directory, FileWarning, Header, Record, RecordError, RecordFormat};
+use crate::write::stats::{ImportStats, LineProblem};
 
 /// The result of reading a file without writing anything.
 #[derive(Debug, Default)]

@@ -7,8 +7,8 @@ use etcdtool_client::base::error::ServerError;
 use etcdtool_client::lease::{self, new_id};
 use etcdtool_client::{Connection, Result};
 
-use crate::bulk::BulkOptions;
 use crate::retry::retry_repeatable;
+use crate::write::bulk::BulkOptions;
 
 /// What happens to the leases in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

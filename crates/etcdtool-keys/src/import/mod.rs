@@ -1,12 +1,10 @@
 //! Writes the records of files to a cluster.
 
 pub mod atomic;
-pub(crate) mod decision;
 mod feed;
 mod importer;
 mod inspect;
 mod leases;
-pub(crate) mod line_writer;
 mod lists;
 mod live_leases;
 mod object_probes;
@@ -17,7 +15,6 @@ pub mod prune;
 mod repeated;
 mod rule;
 mod sorted;
-mod stats;
 
 pub use self::feed::{Feed, Input, file_notice};
 pub use self::importer::{ImportPreview, Importer};
@@ -29,4 +26,4 @@ pub use self::overridden::OverriddenRecords;
 pub use self::pipe::Pipe;
 pub use self::repeated::{RepeatedKey, RepeatedKeys, SharedKeys};
 pub use self::sorted::{is_text_file, is_text_pipe, read_sorted};
-pub use self::stats::{ImportStats, LeasedKeys, LineProblem, ProblemKind};
+pub use crate::write::stats::{ImportStats, LeasedKeys, LineProblem, ProblemKind};

@@ -3,10 +3,10 @@
 use super::Feed;
 use super::leases::LeaseMode;
 use super::overridden::OverriddenRecords;
-use super::stats::LineProblem;
 use crate::PrefixRewrite;
-use crate::bulk::BulkOptions;
 use crate::records::Record;
+use crate::write::bulk::BulkOptions;
+use crate::write::stats::LineProblem;
 
 #[derive(Clone, Debug)]
 pub struct ImportOptions {

@@ -2,10 +2,10 @@
 
 use etcdtool_client::kv::Pair;
 
-use super::decision::{Decision, LeaseProblem};
 use super::leases::LeaseMode;
 use super::options::{ImportOptions, WriteIf};
 use crate::records::Record;
+use crate::write::decision::{Decision, LeaseProblem};
 
 /// The options, and what the record's file shows about leases.
 #[derive(Clone, Copy)]

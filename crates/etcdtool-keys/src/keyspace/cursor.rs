@@ -9,7 +9,7 @@ use etcdtool_client::base::Reporter;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 
 use crate::KeyFilter;
-use crate::scan::{KeySource, Scan, ScanOptions, count_keys};
+use crate::read::scan::{KeySource, Scan, ScanOptions, count_keys};
 
 /// A key without its value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

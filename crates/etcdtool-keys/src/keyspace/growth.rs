@@ -9,7 +9,7 @@ use etcdtool_client::Result;
 use etcdtool_client::kv::GetRequest;
 
 use super::{Levels, Usage, Used, UsedBy};
-use crate::scan::{KeySource, Scan, ScanOptions};
+use crate::read::scan::{KeySource, Scan, ScanOptions};
 
 /// The directory totals at one point in time, each one after its subdirectories.
 pub struct Directories {

@@ -16,10 +16,10 @@ use super::checkpoint::is_checkpoint;
 use super::leases::{CONCURRENT_CALLS, Counterpart, Leases};
 use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
 use crate::CountedKeys;
-use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
-use crate::expiry::LeaseChanges;
 use crate::past::deletion::arrange_for_deletion;
-use crate::pruning::{PrefixCheck, PrefixMistake};
+use crate::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
+use crate::write::expiry::LeaseChanges;
+use crate::write::pruning::{PrefixCheck, PrefixMistake};
 use crate::{PrefixRewrite, ScanOptions, SortedKeys};
 
 /// The maximum size of the keys that wait for the grant of their leases, in bytes.

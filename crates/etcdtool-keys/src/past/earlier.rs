@@ -9,7 +9,7 @@ use etcdtool_client::{Connection, Result};
 
 use super::restoration::{LeftOut, take_unleased};
 use crate::KeyChange;
-use crate::expiry::missing_leases;
+use crate::write::expiry::missing_leases;
 use crate::{KeySource, SortedKeys};
 
 pub struct Changes {

@@ -1,7 +1,7 @@
 //! Estimates the bytes written from the current keys, and checks the estimate against the database
 //! size.
 
-use crate::prefixes::KeySizes;
+use crate::space::prefixes::KeySizes;
 
 /// Generous upper bounds on etcd's storage overhead: for an empty database, and per key and
 /// revision.

@@ -1,6 +1,8 @@
-//! How much of the database the keys use, and which prefixes were written most.
+//! What a database contains, how much of it the keys use, and which prefixes were written most.
 
+pub mod contents;
 mod estimate;
+pub mod prefixes;
 
 use std::time::Duration;
 
@@ -12,7 +14,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Connection, Error, Result, maintenance};
 
 use self::estimate::{Estimate, Misfit};
-use crate::prefixes::{KeySizes, Prefix, Prefixes};
+use crate::space::prefixes::{KeySizes, Prefix, Prefixes};
 use crate::{History, SortedKeys};
 
 #[derive(Clone, Debug)]

@@ -4,7 +4,7 @@ use etcd_client::proto::{PbKeyValue, PbRangeResponse};
 use etcdtool_client::base::yaml;
 use etcdtool_client::base::{grouped, printable, without_controls};
 use etcdtool_keys::kubernetes::is_object;
-use etcdtool_keys::syntax::Syntax;
+use etcdtool_keys::records::syntax::Syntax;
 use ratatui::style::{Color, Style};
 use ratatui::text::{Line, Span};
 use serde_json::Value;

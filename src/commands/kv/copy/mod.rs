@@ -14,8 +14,8 @@ use etcdtool_client::watch;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, LeasePolicy, copy};
-use etcdtool_keys::expiry::{DENIED_LEASE_HINT, RENAMED_WITH_LEASE};
 use etcdtool_keys::kubernetes::has_objects;
+use etcdtool_keys::write::expiry::{DENIED_LEASE_HINT, RENAMED_WITH_LEASE};
 use tokio_util::sync::CancellationToken;
 
 use self::names::{NameOptions, select};

@@ -6,8 +6,8 @@ use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, Progress, Unit, counted};
 use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, Write};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use etcdtool_keys::past::deletion::arrange_for_deletion;
+use etcdtool_keys::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum, read_keys};
 use tokio_util::sync::CancellationToken;
 

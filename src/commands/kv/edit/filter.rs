@@ -11,7 +11,7 @@ use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Refusal, printable, process};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::syntax::Syntax;
+use etcdtool_keys::records::syntax::Syntax;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::step::{

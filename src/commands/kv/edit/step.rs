@@ -13,7 +13,7 @@ use etcdtool_client::kv::{CompareTarget, PutRequest};
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::kubernetes::is_object;
-use etcdtool_keys::syntax::Syntax;
+use etcdtool_keys::records::syntax::Syntax;
 
 use super::editor::{Editor, failed};
 use super::file::EditedFile;

@@ -23,7 +23,7 @@ use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::undo_file::UndoFile;
+use etcdtool_keys::undo::file::UndoFile;
 use tokio_util::sync::CancellationToken;
 
 use self::compare::{compare, needs_preview};

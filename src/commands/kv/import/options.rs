@@ -3,9 +3,9 @@
 use clap::ValueEnum;
 use etcdtool_client::base::{Refusal, printable, shell_bytes};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::bulk::BulkOptions;
 use etcdtool_keys::import::prune::plan::pruned_prefix;
 use etcdtool_keys::import::{ImportOptions, LeaseMode, OverriddenRecords, WriteIf};
+use etcdtool_keys::write::bulk::BulkOptions;
 use etcdtool_keys::{PrefixRewrite, PrefixUse};
 use tokio_util::sync::CancellationToken;
 

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, counted};
-use etcdtool_keys::revert::Revert;
-use etcdtool_keys::undo_file::UndoFile;
+use etcdtool_keys::undo::file::UndoFile;
+use etcdtool_keys::undo::writer::Revert;
 use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;

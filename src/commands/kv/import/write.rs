@@ -4,10 +4,10 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyChange;
-use etcdtool_keys::expiry::DENIED_LEASE_HINT;
 use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, WriteIf};
 use etcdtool_keys::kubernetes::BrokenObjects;
 use etcdtool_keys::records::RecordFormat;
+use etcdtool_keys::write::expiry::DENIED_LEASE_HINT;
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::check_cluster;

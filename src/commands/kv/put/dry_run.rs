@@ -6,8 +6,8 @@ use etcdtool_client::base::printable;
 use etcdtool_client::kv::PutRequest;
 use etcdtool_client::{Error, Result, headline};
 use etcdtool_keys::KeyChange;
-use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::kubernetes::BrokenObjects;
+use etcdtool_keys::write::expiry::LeaseChanges;
 
 use super::PutArgs;
 use crate::commands::kv::shared::condition::{self, run_if};

@@ -6,7 +6,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::Access;
 use etcdtool_keys::past::restoration::{EndedLeases, LeftOut, Restoration};
 use etcdtool_keys::past::revert::history_hint;
-use etcdtool_keys::undo::{find_saved_undo, find_undo};
+use etcdtool_keys::undo::history::{find_saved_undo, find_undo};
 use etcdtool_keys::{Revisions, WriteChecksum};
 
 use super::restore::{RestoreOptions, restore};

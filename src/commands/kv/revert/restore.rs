@@ -12,14 +12,14 @@ use etcdtool_client::kv::KeyRange;
 use etcdtool_client::lease::grant_lease;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyChange;
-use etcdtool_keys::bulk::BulkOptions;
-use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::past::earlier::{Changes, changes_since, count_by_lease, replace_ended_leases};
 use etcdtool_keys::past::newest::Restored;
 use etcdtool_keys::past::restoration::{self, EndedLeases, Restoration};
 use etcdtool_keys::past::revert::mention_snapshot;
 use etcdtool_keys::past::{Access, State, When};
-use etcdtool_keys::revert::Revert;
+use etcdtool_keys::undo::writer::Revert;
+use etcdtool_keys::write::bulk::BulkOptions;
+use etcdtool_keys::write::expiry::LeaseChanges;
 use etcdtool_keys::{KeySource, Purpose};
 use tokio_util::sync::CancellationToken;
 

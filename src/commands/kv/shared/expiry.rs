@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use etcdtool_client::lease::hex_id;
-use etcdtool_keys::expiry::{LeaseChanges, missing_leases};
+use etcdtool_keys::write::expiry::{LeaseChanges, missing_leases};
 
 use crate::settings::context::Context;
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use etcdtool_client::base::counted;
 use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_keys::undo_file::{UndoFile, UndoLog};
+use etcdtool_keys::undo::file::{UndoFile, UndoLog};
 
 use crate::settings::context::Context;
 

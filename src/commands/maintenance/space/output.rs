@@ -7,8 +7,8 @@ use etcdtool_client::base::printable;
 use etcdtool_client::{Endpoint, Error};
 use etcdtool_cluster::alarms::Alarm;
 use etcdtool_cluster::quota::Quota;
-use etcdtool_keys::prefixes::Prefix;
 use etcdtool_keys::space::KeySpace;
+use etcdtool_keys::space::prefixes::Prefix;
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -11,7 +11,7 @@ use etcdtool_client::kv::{
     Batch, Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, Write,
 };
 use etcdtool_client::{Connection, Deadline};
-use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
+use etcdtool_keys::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use etcdtool_keys::{Scan, ScanOptions};
 use rustix::process::Signal;
 

@@ -8,13 +8,13 @@ use etcdtool_client::{Connection, Error, Result};
 
 use super::{Change, Transaction, WITHOUT_ATOMIC, conflict};
 use crate::WriteChecksum;
-use crate::expiry::DENIED_LEASE_HINT;
 use crate::import::leases::{LeaseMode, Leases};
 use crate::import::options::ImportOptions;
-use crate::import::stats::{ImportStats, LineProblem};
-use crate::lookup::read_keys;
-use crate::scan::ScanOptions;
-use crate::undo_file::UndoLog;
+use crate::read::lookup::read_keys;
+use crate::read::scan::ScanOptions;
+use crate::undo::file::UndoLog;
+use crate::write::expiry::DENIED_LEASE_HINT;
+use crate::write::stats::{ImportStats, LineProblem};
 
 impl Transaction {
     /// Sends the transaction at most once, and adds its result to `stats`. Returns false if a stop

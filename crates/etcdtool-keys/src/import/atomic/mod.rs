@@ -12,11 +12,11 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Batch, OPERATIONS, Pair, Write};
 use etcdtool_client::{Error, Result};
 
-use super::stats::ImportStats;
 use crate::KeyChange;
 use crate::at_revision;
 use crate::records::Record;
-use crate::request_size::{DEFAULT_BYTES, MAX_BYTES, RequestSize};
+use crate::write::request_size::{DEFAULT_BYTES, MAX_BYTES, RequestSize};
+use crate::write::stats::ImportStats;
 
 const WITHOUT_ATOMIC: &str = "run it without --atomic to write in several revisions";
 

@@ -8,10 +8,10 @@ use etcdtool_client::kv::Pair;
 use tokio_util::sync::CancellationToken;
 
 use crate::KeyChange;
-use crate::import::decision::Decision;
-use crate::import::line_writer::{LineChange, LineWriter};
 use crate::past::deletion::arrange_for_deletion;
-use crate::undo_file::{UndoLog, Undoable};
+use crate::undo::file::{UndoLog, Undoable};
+use crate::write::decision::Decision;
+use crate::write::line_writer::{LineChange, LineWriter};
 
 /// Deletes the sorted `stale` keys, except those whose value has changed since. `writer` must not
 /// have written yet, so that it finishes its first transaction before it sends the others.

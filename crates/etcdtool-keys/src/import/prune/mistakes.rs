@@ -5,8 +5,10 @@ use etcdtool_client::kv::KeyRange;
 
 use super::StaleKeys;
 use crate::import::Inspected;
-use crate::pruning::{PrefixCheck, doubled_prefix, other_pages, outside_of_export, with_slash};
 use crate::records::Range;
+use crate::write::pruning::{
+    PrefixCheck, doubled_prefix, other_pages, outside_of_export, with_slash,
+};
 use crate::{CountedKeys, PrefixRewrite};
 
 /// The most specific reason why the files do not cover the keys to delete, if there is one.

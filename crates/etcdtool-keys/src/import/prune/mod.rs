@@ -15,7 +15,7 @@ pub(super) use self::delete::delete;
 use super::inspect::Inspected;
 use crate::KeyChange;
 use crate::mirror::is_checkpoint;
-use crate::scan::{Scan, ScanOptions};
+use crate::read::scan::{Scan, ScanOptions};
 
 #[derive(Debug, Default)]
 pub struct StaleKeys {

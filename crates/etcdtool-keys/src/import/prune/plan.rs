@@ -6,8 +6,8 @@ use etcdtool_client::{Error, Result};
 use super::{StaleKeys, mistakes};
 use crate::KeyChange;
 use crate::import::Inspected;
-use crate::pruning::{Reach, empties_target, outside_of_directories};
 use crate::records::{Layout, RecordFormat, check_file_name};
+use crate::write::pruning::{Reach, empties_target, outside_of_directories};
 use crate::{Notice, PrefixRewrite};
 
 #[derive(Debug)]

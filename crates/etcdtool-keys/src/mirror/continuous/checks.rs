@@ -10,8 +10,8 @@ use super::ContinuousMirror;
 use crate::mirror::checkpoint::{Checkpoint, OtherMirror};
 use crate::mirror::comparison::{Delete, Differences};
 use crate::mirror::leases::Leases;
-use crate::pruning::{doubled_prefix, empties_target};
 use crate::retry::retry_unreachable;
+use crate::write::pruning::{doubled_prefix, empties_target};
 
 impl ContinuousMirror {
     /// Looks for the checkpoint of a mirror in the opposite direction. The source then has only

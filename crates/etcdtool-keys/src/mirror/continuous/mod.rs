@@ -24,8 +24,8 @@ use super::comparison::{Comparison, Delete, Differences};
 use super::leases::{LeaseHandling, LeaseIds, LeaseState, Leases};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
-use crate::bulk::{BulkOptions, BulkWriter};
 use crate::retry::{RETRY_DELAY, Repetition, retry_unreachable};
+use crate::write::bulk::{BulkOptions, BulkWriter};
 
 /// How long changes wait for a nearby source to report the TTL of their lease.
 const TTL_TIMEOUT: Duration = Duration::from_secs(1);

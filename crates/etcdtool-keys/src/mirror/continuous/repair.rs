@@ -12,13 +12,13 @@ use tokio::task::JoinSet;
 use tokio::time::{Duration, sleep};
 
 use super::{ContinuousMirror, is_transient};
-use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::mirror::checkpoint::Checkpoint;
 use crate::mirror::comparison::{BothKeys, WriteSize};
 use crate::mirror::leases::{
     Action, CONCURRENT_CALLS, Finding, LeaseState, Leases, Rules, renew_listed,
 };
 use crate::mirror::write_error;
+use crate::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::{PrefixRewrite, at_revision};
 
 /// The limits of a batch of findings, in keys that were read and in bytes to write. Changes wait

@@ -15,7 +15,7 @@ use super::earlier::Changes;
 use super::restoration::Restoration;
 use crate::KeyChange;
 use crate::Notice;
-use crate::pruning::empties_target;
+use crate::write::pruning::empties_target;
 
 const SNAPSHOT_HINT: &str = "use --from FILE to take the earlier state from a snapshot";
 

@@ -10,7 +10,7 @@ use etcdtool_backups::snapshot::error::{damaged, in_use};
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize_with};
 use etcdtool_client::base::{Message, Reporter, Suggestion, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::contents::is_kubernetes;
+use etcdtool_keys::space::contents::is_kubernetes;
 
 use super::bump::{Bump, BumpKind};
 use super::output::RestoredMember;

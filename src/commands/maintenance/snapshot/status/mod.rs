@@ -9,7 +9,7 @@ use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
-use etcdtool_keys::contents::Contents;
+use etcdtool_keys::space::contents::Contents;
 
 use self::output::SnapshotStatusOutput;
 use super::file::FileArg;

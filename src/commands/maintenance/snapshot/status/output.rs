@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use etcd_files::{Alarm, Checksum};
 use etcdtool_client::base::printable;
 use etcdtool_client::maintenance::AlarmKind;
-use etcdtool_keys::contents::Contents;
+use etcdtool_keys::space::contents::Contents;
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -6,8 +6,8 @@ use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::printable;
 use etcdtool_cluster::defragmentation::DefragTarget;
 use etcdtool_cluster::quota::Quota;
-use etcdtool_keys::prefixes::Prefix;
 use etcdtool_keys::space::KeySpace;
+use etcdtool_keys::space::prefixes::Prefix;
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use etcdtool_client::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 
-use crate::scan::{KeyCount, KeySource, count_keys};
+use crate::read::scan::{KeyCount, KeySource, count_keys};
 
 /// The maximum number of count requests per part. If that is not enough, the parts differ in size.
 const MAX_COUNTS: usize = 100;

@@ -5,7 +5,7 @@ use etcdtool_client::kv::{GetRequest, RangeSummary};
 use tokio::runtime::Handle;
 
 use super::{Part, Sink};
-use crate::key_file::KeyFile;
+use crate::read::key_file::KeyFile;
 
 pub(super) fn run(file: &KeyFile, request: GetRequest, sink: &mut Sink, runtime: &Handle) {
     let read = read(file, request, sink, runtime);

@@ -4,11 +4,11 @@ use etcd_files::{Alarm, Backend, Member, Summary};
 use etcdtool_backups::snapshot::summarize;
 use etcdtool_client::base::{Reporter, Unit};
 
-use crate::prefixes::{KeySizes, Prefix, Prefixes};
+use crate::space::prefixes::{KeySizes, Prefix, Prefixes};
 
 /// The prefixes of values written by the Kubernetes API server: protobuf, encrypted and compressed
 /// objects.
-pub(super) const KUBERNETES: [&[u8]; 3] = [b"k8s\0", b"k8s:enc:", b"\0k8s"];
+pub(crate) const KUBERNETES: [&[u8]; 3] = [b"k8s\0", b"k8s:enc:", b"\0k8s"];
 
 #[derive(Debug)]
 pub struct Contents {

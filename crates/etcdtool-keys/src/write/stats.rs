@@ -8,8 +8,8 @@ use etcdtool_client::base::shortened;
 use etcdtool_client::kv::{Pair, Write};
 
 use super::decision::{Decision, LeaseProblem};
-use crate::expiry::RENAMED_WITH_LEASE;
 use crate::records::RecordError;
+use crate::write::expiry::RENAMED_WITH_LEASE;
 use crate::{CountedKeys, PrefixUse, Revisions, WriteChecksum};
 
 /// The maximum number of problems that are kept.
@@ -133,7 +133,7 @@ pub enum ProblemKind {
 }
 
 impl LineProblem {
-    pub(super) fn failed(line: u64, key: &[u8], reason: impl Into<String>) -> Self {
+    pub(crate) fn failed(line: u64, key: &[u8], reason: impl Into<String>) -> Self {
         Self {
             file: None,
             line,
@@ -163,12 +163,12 @@ impl From<&RecordError> for LineProblem {
 }
 
 impl ImportStats {
-    pub(super) fn begin_file(&mut self, file: Option<Arc<str>>) {
+    pub(crate) fn begin_file(&mut self, file: Option<Arc<str>>) {
         self.file = file;
     }
 
     /// Whether the decision is to write. Otherwise, counts it.
-    pub(super) fn is_write(
+    pub(crate) fn is_write(
         &mut self,
         decision: Decision,
         line: u64,
@@ -185,7 +185,7 @@ impl ImportStats {
         false
     }
 
-    pub(super) fn leave_out(&mut self, key: &[u8], problem: LeaseProblem) {
+    pub(crate) fn leave_out(&mut self, key: &[u8], problem: LeaseProblem) {
         self.skipped += 1;
         match problem {
             LeaseProblem::Ended => self.leased.ended.add(key),
@@ -195,7 +195,7 @@ impl ImportStats {
         }
     }
 
-    pub(super) fn add_written(&mut self, revision: i64, write: &Write<'_>) {
+    pub(crate) fn add_written(&mut self, revision: i64, write: &Write<'_>) {
         let value = match *write {
             Write::Put { value, .. } => Some(value),
             Write::Delete { .. } => None,

@@ -12,8 +12,8 @@ use etcdtool_client::{Backoff, Connection, Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use tokio::time::Instant;
 
+use crate::read::scan::{Scan, ScanOptions, count_keys_with};
 use crate::retry::{RETRY_DELAY, is_unreachable, report_and_wait};
-use crate::scan::{Scan, ScanOptions, count_keys_with};
 
 /// The number of concurrent transactions.
 const CONCURRENT_READS: usize = 4;
@@ -191,7 +191,7 @@ async fn read_group(
 }
 
 /// Splits the items into parts in which no key occurs twice.
-pub(super) fn without_duplicates<T>(items: &[T], key: impl Fn(&T) -> &[u8]) -> Vec<&[T]> {
+pub(crate) fn without_duplicates<T>(items: &[T], key: impl Fn(&T) -> &[u8]) -> Vec<&[T]> {
     let mut seen = HashSet::new();
     let parts = items.chunk_by(|previous, next| {
         seen.insert(key(previous).to_vec());

@@ -13,7 +13,7 @@ pub(crate) enum Decision {
     Conflict,
 }
 
-/// Why a key is left out by default. [`LeasedKeys`](super::LeasedKeys) explains each case.
+/// Why a key is left out by default. [`LeasedKeys`](super::stats::LeasedKeys) explains each case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LeaseProblem {
     Ended,

@@ -9,7 +9,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Error, Result};
 
-use crate::key_file::KeyFile;
+use crate::read::key_file::KeyFile;
 
 #[derive(Clone)]
 pub enum KeySource {

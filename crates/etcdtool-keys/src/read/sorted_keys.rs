@@ -12,15 +12,15 @@ use tokio::sync::mpsc;
 use crate::{KeySource, Scan, ScanOptions};
 
 /// Converts a key, or returns none to leave it out. The order of the keys must not change.
-pub(super) type Convert = Box<dyn Fn(Pair<'_>) -> Option<PbKeyValue> + Send + Sync>;
+pub(crate) type Convert = Box<dyn Fn(Pair<'_>) -> Option<PbKeyValue> + Send + Sync>;
 
 /// The keys from a text file, as opposed to a database.
 pub struct FileKeys {
-    pub(super) prefix_use: crate::PrefixUse,
+    pub(crate) prefix_use: crate::PrefixUse,
     /// The revision in the export's header; 0 if there is none.
-    pub(super) revision: i64,
+    pub(crate) revision: i64,
     /// The sorted keys, in parts. An error ends the stream.
-    pub(super) parts: mpsc::Receiver<Result<Vec<PbKeyValue>>>,
+    pub(crate) parts: mpsc::Receiver<Result<Vec<PbKeyValue>>>,
 }
 
 enum Input {
@@ -57,7 +57,7 @@ impl SortedKeys {
         })
     }
 
-    pub(super) fn of_file(keys: FileKeys, convert: Convert) -> Self {
+    pub(crate) fn of_file(keys: FileKeys, convert: Convert) -> Self {
         Self { revision: keys.revision, input: Input::File(keys), convert, ready: VecDeque::new() }
     }
 

@@ -12,13 +12,13 @@ use foldhash::fast::RandomState;
 use tokio_util::sync::CancellationToken;
 
 use crate::KeyChange;
-use crate::bulk::BulkOptions;
-use crate::expiry::{LeaseChanges, missing_leases};
-use crate::import::decision::Decision;
-use crate::import::line_writer::{LineChange, LineWriter};
-use crate::import::{ImportStats, LineProblem};
-use crate::lookup::without_duplicates;
-use crate::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
+use crate::read::lookup::without_duplicates;
+use crate::undo::file::{KeyState, UndoFile, UndoLog, Undoable};
+use crate::write::bulk::BulkOptions;
+use crate::write::decision::Decision;
+use crate::write::expiry::{LeaseChanges, missing_leases};
+use crate::write::line_writer::{LineChange, LineWriter};
+use crate::write::stats::{ImportStats, LineProblem};
 
 /// The number of keys that are read together.
 const MAX_PART: usize = 2048;

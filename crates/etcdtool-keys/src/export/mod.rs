@@ -15,8 +15,8 @@ use tokio::sync::mpsc;
 
 pub use self::directory::DraftDirectory;
 pub use self::files::{FilesExport, export_files};
+use crate::read::scan::{HeldKeys, Scan};
 use crate::records::{Header, RecordWriter, TreeSyntax, TreeWriter, Written};
-use crate::scan::{HeldKeys, Scan};
 
 /// The number of bytes that are written at once.
 const WRITE_SIZE: usize = 64 << 10;

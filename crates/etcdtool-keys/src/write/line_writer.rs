@@ -14,10 +14,10 @@ use tokio_util::sync::CancellationToken;
 use super::decision::{Decision, LeaseProblem};
 use super::stats::{ImportStats, LineProblem};
 use crate::at_revision;
-use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
-use crate::lookup::read_keys;
-use crate::scan::ScanOptions;
-use crate::undo_file::{KeyState, Undoable};
+use crate::read::lookup::read_keys;
+use crate::read::scan::ScanOptions;
+use crate::undo::file::{KeyState, Undoable};
+use crate::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 
 /// A change of one key.
 pub(crate) trait LineChange: Send + Sync + 'static {

@@ -323,7 +323,7 @@ pub async fn count_keys(
     count_keys_with(source, request, ScanOptions::new(timeout)).await
 }
 
-pub(super) async fn count_keys_with(
+pub(crate) async fn count_keys_with(
     source: impl Into<KeySource>,
     request: GetRequest,
     options: ScanOptions,

@@ -1,34 +1,18 @@
 //! The command line: its grammar, its help, and the life of a command from arguments to exit code.
 
-mod abbreviation;
-mod aliases;
 mod command;
 mod complete;
 mod description;
-mod dropped;
 mod etcdctl;
-mod flag_groups;
-mod from_glob;
-mod grammar;
 mod groups;
 mod help;
-mod help_word;
 mod hints;
-mod lock_command;
-mod look_up;
-mod other_members;
-mod own_flags;
 mod parse;
-mod placement;
 pub mod process;
-mod respell;
 mod row;
 pub mod run;
 pub mod schema;
 mod snapshot_of_etcdctl;
-mod time_zone;
-mod words;
-mod yes;
 
 use etcdtool_client::base::mode::Mode;
 
@@ -48,12 +32,12 @@ pub struct Cli {
     pub behaviour: Mode,
     /// A warning for each word of the line that may be misread.
     pub warnings: Vec<String>,
-    abbreviation: Option<abbreviation::Abbreviation>,
+    abbreviation: Option<parse::abbreviation::Abbreviation>,
     /// Whether the line has `--yes`.
     yes: bool,
 }
 
 /// The grammar of etcdtool with all commands.
 pub fn command() -> clap::Command {
-    grammar::whole(Mode::Native)
+    parse::grammar::whole(Mode::Native)
 }

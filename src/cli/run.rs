@@ -11,15 +11,15 @@ use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::base::{Outcome, Reporter, exit, output};
 use etcdtool_client::{Error, Result};
 
+use crate::cli;
 use crate::cli::description::Target;
-use crate::cli::grammar::grammar_for;
 use crate::cli::hints::{for_failure, for_wrong_setting};
-use crate::cli::placement::command_first;
+use crate::cli::hints::{look_up, other_members};
+use crate::cli::parse::grammar::grammar_for;
+use crate::cli::parse::placement::command_first;
+use crate::cli::parse::{from_glob, help_word, lock_command};
 use crate::cli::process::{Process, mode, show_text};
-use crate::cli::{
-    self, Cli, Command, Parsed, complete, from_glob, help_word, lock_command, look_up,
-    other_members, snapshot_of_etcdctl,
-};
+use crate::cli::{Cli, Command, Parsed, complete, snapshot_of_etcdctl};
 use crate::commands::shared::line::dash_error;
 use crate::etcdctl::{self, Failure};
 use crate::etcdutl;

@@ -7,9 +7,9 @@ use clap::FromArgMatches;
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::mode::Mode;
 
-use super::grammar::root;
-use super::help_word;
-use super::placement::command_first;
+use super::parse::grammar::root;
+use super::parse::help_word;
+use super::parse::placement::command_first;
 use super::process::{Process, show_text};
 use crate::commands::shared::line::{explain, like_cobra};
 use crate::etcdctl;

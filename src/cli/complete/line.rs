@@ -12,8 +12,8 @@ use etcdtool_client::base::mode::Mode;
 use super::expand::Words;
 use super::formats::with_formats;
 use super::source::UnfinishedLine;
-use crate::cli::grammar::grammar_for;
-use crate::cli::placement::{command_first, subcommand};
+use crate::cli::parse::grammar::grammar_for;
+use crate::cli::parse::placement::{command_first, subcommand};
 use crate::commands::local::help::topics::PAGES;
 use crate::settings::options::Candidates;
 

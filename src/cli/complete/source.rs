@@ -17,7 +17,7 @@ use etcdtool_client::{Error, Result};
 use super::cluster::names;
 use super::kube::ObjectLine;
 use super::outage::Outage;
-use crate::cli::words::{GivenFlag, Word, classify, find, takes_value};
+use crate::cli::parse::words::{GivenFlag, Word, classify, find, takes_value};
 use crate::settings::config::ConfigFile;
 use crate::settings::context::{Context, Terminals};
 use crate::settings::options::{Candidates, GlobalOptions, not_negative, os_string};

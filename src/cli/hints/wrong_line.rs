@@ -10,9 +10,9 @@ use etcdtool_client::base::{nearest, shell_word};
 
 use super::synonyms::{kind_of, synonyms};
 use crate::cli::groups::has;
-use crate::cli::placement::subcommand;
+use crate::cli::parse::placement::subcommand;
+use crate::cli::parse::words::{Word, classify, find, takes_value};
 use crate::cli::row::Fact;
-use crate::cli::words::{Word, classify, find, takes_value};
 use crate::commands::shared::line::{is_short, suggestion, switch_with_value, text};
 
 /// The key under which the suggestion table lists advice for an extra argument.

@@ -1,5 +1,5 @@
 //! A word of a command line takes effect, or the line is a usage error. The unit tests in
-//! `src/cli/dropped/` have the spellings.
+//! `src/cli/parse/dropped/` have the spellings.
 
 use std::fs;
 use std::io::Write;

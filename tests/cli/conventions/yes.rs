@@ -1,4 +1,5 @@
-//! `--yes` skips every confirmation prompt. `src/cli/yes.rs` tests that every command accepts it.
+//! `--yes` skips every confirmation prompt. `src/cli/parse/yes.rs` tests that every command accepts
+//! it.
 
 use crate::support::{Servers, Terminal, tool, words};
 

@@ -184,7 +184,7 @@ fn flag(line: &str) -> Option<Flag> {
     Some(Flag { long: long.to_owned(), short, takes_value: rest.starts_with('=') || is_typed })
 }
 
-/// The flags of each command, in the form of `src/cli/etcdctl_flags.txt`.
+/// The flags of each command, in the form of `src/cli/parse/etcdctl_flags.txt`.
 pub(super) fn table(version: &Version) -> Vec<String> {
     let commands = Real(version).walk(&[]).into_iter().filter_map(|command| {
         let flags = command.flags.into_iter().map(|flag| flag.long);

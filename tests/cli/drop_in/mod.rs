@@ -388,7 +388,7 @@ fn version_flag_prints_etcdctls_version() {
 #[ignore = "slow: comparison with etcdctl"]
 fn flag_table_matches_etcdctl() {
     let version = newest_since(&[3, 7]);
-    let table = include_str!("../../../src/cli/etcdctl_flags.txt").lines();
+    let table = include_str!("../../../src/cli/parse/etcdctl_flags.txt").lines();
     let table: Vec<_> = table.filter(|line| !line.starts_with('#')).collect();
     assert_eq!(table, flags::table(&version));
 }

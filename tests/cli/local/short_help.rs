@@ -104,7 +104,7 @@ fn long_help_of_every_command_has_each_flag_once_in_small_groups() {
 #[test]
 fn table_of_groups_names_only_commands_and_flags_that_exist() {
     let all = all_commands();
-    let table = include_str!("../../../src/cli/flag_groups.txt");
+    let table = include_str!("../../../src/cli/help/flag_groups.txt");
     for block in table.split("\n\n").skip(1) {
         let (paths, lines) = block.split_once('\n').unwrap();
         let mut known = Vec::new();

@@ -21,7 +21,7 @@ fn summaries_are_up_to_date() {
     let grammar = etcdtool::internal::cli::command();
     let commands = grammar.get_subcommands().filter(|it| !it.is_hide_set());
     let summaries = commands.map(|it| format!("{} {}\n", it.get_name(), it.get_about().unwrap()));
-    assert_up_to_date("src/cli/summaries.txt", &summaries.collect::<String>());
+    assert_up_to_date("src/cli/help/summaries.txt", &summaries.collect::<String>());
 }
 
 #[test]

@@ -229,7 +229,7 @@ fn summary_ends_with_the_reason_of_each_failure() {
 #[ignore = "needs: git"]
 fn clone_on_windows_keeps_the_line_ends() {
     let folder = tempfile::tempdir().unwrap();
-    let clone = r#"git init -q; cp "$0/.gitattributes" "$0/src/cli/flag_groups.txt" .; git add .
+    let clone = r#"git init -q; cp "$0/.gitattributes" "$0/src/cli/help/flag_groups.txt" .; git add .
         rm flag_groups.txt; git -c core.autocrlf=true checkout -q -- .; cat flag_groups.txt"#;
     let clone = Program::new("sh", ["-ec", clone, repository().to_str().unwrap()]);
     let cloned = clone.in_folder(folder.path()).run().expect(0);

@@ -1,5 +1,7 @@
 //! Hints that depend on the command line.
 
+pub(super) mod look_up;
+pub(super) mod other_members;
 mod synonyms;
 mod wrong_line;
 

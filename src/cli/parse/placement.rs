@@ -11,7 +11,11 @@ use super::words::{Word, classify, find, takes_value};
 /// Reorders the line so that the command names come right after the program name, followed by all
 /// flags. As in cobra, a flag belongs to the subcommand wherever it appears. Aliases are replaced
 /// with the real names.
-pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Vec<OsString> {
+pub(in crate::cli) fn command_first(
+    root: &Command,
+    line: &[OsString],
+    mode: Mode,
+) -> Vec<OsString> {
     let Some((program, rest)) = line.split_first() else {
         return Vec::new();
     };
@@ -89,7 +93,7 @@ fn next_name(
 
 /// The index of the first argument that can be a command's name; `None` after `--`, and after an
 /// unknown flag whose value it may be.
-pub(super) fn first_argument<'a>(
+pub(in crate::cli) fn first_argument<'a>(
     words: &'a [OsString],
     find: impl Fn(&str) -> Option<&'a Arg>,
 ) -> Option<usize> {
@@ -113,7 +117,7 @@ fn is_help(flag: &str) -> bool {
 }
 
 /// Looks up a flag in the command, or in any of its subcommands that `words` names.
-pub(super) fn find_below<'a>(
+pub(in crate::cli) fn find_below<'a>(
     command: &'a Command,
     flag: &str,
     words: &[OsString],
@@ -125,7 +129,7 @@ pub(super) fn find_below<'a>(
 }
 
 /// The subcommand with that name or alias, or the only one with that prefix.
-pub(super) fn subcommand<'a>(parent: &'a Command, name: &OsString) -> Option<&'a Command> {
+pub(in crate::cli) fn subcommand<'a>(parent: &'a Command, name: &OsString) -> Option<&'a Command> {
     let name = name.to_str().filter(|name| !name.is_empty())?;
     let has_prefix = |command: &&Command| {
         let names = command.get_name_and_visible_aliases();
@@ -144,7 +148,7 @@ pub(super) fn subcommand<'a>(parent: &'a Command, name: &OsString) -> Option<&'a
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::grammar::whole;
+    use crate::cli::parse::grammar::whole;
     use crate::cli::{Parsed, parse};
 
     fn words(line: &[String]) -> Vec<OsString> {

@@ -5,10 +5,10 @@
 use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
-use super::row::{Fact, Row};
+use crate::cli::row::{Fact, Row};
 
 /// Adds the flag to the command, or to its subcommands, where it is missing.
-pub(super) fn with_yes(command: Grammar, row: &Row, mode: Mode) -> Grammar {
+pub(in crate::cli) fn with_yes(command: Grammar, row: &Row, mode: Mode) -> Grammar {
     if command.has_subcommands() {
         return command.mut_subcommands(|below| match row.subcommand(below.get_name()) {
             Some(row) => with_yes(below, row, mode),
@@ -29,7 +29,7 @@ pub(super) fn with_yes(command: Grammar, row: &Row, mode: Mode) -> Grammar {
 }
 
 /// Whether the command line has `--yes`.
-pub(super) fn is_given(line: &ArgMatches) -> bool {
+pub(in crate::cli) fn is_given(line: &ArgMatches) -> bool {
     match line.subcommand() {
         Some((_, below)) => is_given(below),
         None => matches!(line.try_get_one::<bool>("yes"), Ok(Some(true))),

@@ -6,11 +6,11 @@ use std::ffi::OsString;
 use clap::{Args, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
-use super::groups::rows;
 use super::placement::first_argument;
-use super::row::{Origin, Row};
 use super::words::find;
 use super::yes::with_yes;
+use crate::cli::groups::rows;
+use crate::cli::row::{Origin, Row};
 use crate::settings::options::GlobalOptions;
 use crate::settings::table::{self, Setting};
 
@@ -18,12 +18,12 @@ use crate::settings::table::{self, Setting};
 const OUR_FLAGS: &[&str] = &["config", "confirm_context", "context", "identity", "via"];
 
 /// The grammar with all commands.
-pub(super) fn whole(mode: Mode) -> Grammar {
+pub(in crate::cli) fn whole(mode: Mode) -> Grammar {
     root(mode).subcommands(available(mode).map(|row| build(row, mode)))
 }
 
 /// The grammar with only the command that the line names, or with all commands if it names none.
-pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
+pub(in crate::cli) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
     let root = root(mode);
     match command_in(words, &root, mode) {
         Some(row) => root.subcommand(build(row, mode)),
@@ -34,7 +34,7 @@ pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
 /// The smallest grammar that can parse a valid line: its command, and only the settings and
 /// subcommands that the line may name. clap copies every setting's flag into each subcommand, which
 /// takes longer than running a short command.
-pub(super) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
+pub(in crate::cli) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
     let root = root_with(|setting| setting.may_be_in(words), mode);
     let row = command_in(words, &root, mode)?;
     let command = build(row, mode).mut_subcommands(|below| {
@@ -52,7 +52,7 @@ fn may_be_named(command: &Grammar, words: &[OsString]) -> bool {
 }
 
 /// The program with the options that every command takes, without any command.
-pub(super) fn root(mode: Mode) -> Grammar {
+pub(in crate::cli) fn root(mode: Mode) -> Grammar {
     root_with(|_| true, mode)
 }
 

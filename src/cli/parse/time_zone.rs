@@ -5,11 +5,11 @@ use clap::ArgMatches;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::{Error, Result};
 
-use super::groups::has;
-use super::row::Fact;
+use crate::cli::groups::has;
+use crate::cli::row::Fact;
 
 /// Fails if `--at` has no zone, and the machine's zone would give another time than UTC.
-pub(super) fn check(mut matches: &ArgMatches) -> Result<()> {
+pub(in crate::cli) fn check(mut matches: &ArgMatches) -> Result<()> {
     let mut names = Vec::new();
     while let Some((name, below)) = matches.subcommand() {
         names.push(name);

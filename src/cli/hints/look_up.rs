@@ -13,7 +13,7 @@ use crate::settings::context::Context;
 /// The time limit of a look-up. It is short because it delays the error.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-pub(super) async fn add_facts(error: Error, command: &Command, cx: &Context) -> Error {
+pub(in crate::cli) async fn add_facts(error: Error, command: &Command, cx: &Context) -> Error {
     if error.kind() == Kind::NotFound
         && let Some(name) = error.missing_name().map(str::to_owned)
     {

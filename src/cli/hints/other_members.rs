@@ -20,7 +20,7 @@ use crate::settings::table;
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// If the SSH host cannot connect to its own member, adds a hint on how to reach the other members.
-pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
+pub(in crate::cli) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let connection = &cx.settings().connection;
     let (Some(tunnel), [own]) = (&connection.tunnel, connection.endpoints.as_slice()) else {
         return error;

@@ -9,7 +9,7 @@ use crate::commands::shared::line::needs_value;
 
 /// A word of the line, or a flag together with its value. A group such as `-qo json` stands for its
 /// last flag, because the others are switches.
-pub(super) enum Word<'a> {
+pub(in crate::cli) enum Word<'a> {
     /// The index of a command's name or of a positional argument.
     Argument(usize),
     /// `--`, after which all words are arguments.
@@ -23,15 +23,15 @@ pub(super) enum Word<'a> {
 }
 
 /// One occurrence of a flag with its value. It has no `Debug`, because the value can be a secret.
-pub(super) struct GivenFlag<'a> {
-    pub(super) flag: &'a Arg,
-    pub(super) value: &'a [u8],
+pub(in crate::cli) struct GivenFlag<'a> {
+    pub(in crate::cli) flag: &'a Arg,
+    pub(in crate::cli) value: &'a [u8],
     /// Whether the value is a word of its own, instead of being joined to the flag.
-    pub(super) is_separate: bool,
+    pub(in crate::cli) is_separate: bool,
 }
 
 /// Classifies the words. `find` looks up a flag by its name, including the dashes.
-pub(super) fn classify<'a>(
+pub(in crate::cli) fn classify<'a>(
     words: &'a [OsString],
     find: impl Fn(&str) -> Option<&'a Arg>,
 ) -> impl Iterator<Item = Word<'a>> {
@@ -68,7 +68,7 @@ pub(super) fn classify<'a>(
 }
 
 /// Splits a word such as `--prefix` or `--prefix=a` into the flag's name and the joined value.
-pub(super) fn split_long(word: &[u8]) -> Option<(String, Option<&[u8]>)> {
+pub(in crate::cli) fn split_long(word: &[u8]) -> Option<(String, Option<&[u8]>)> {
     let mut parts = word.splitn(2, |byte| *byte == b'=');
     let name = parts.next().filter(|name| name.starts_with(b"--"))?;
     Some((String::from_utf8_lossy(name).into_owned(), parts.next()))
@@ -96,7 +96,7 @@ fn is_flag(word: &[u8]) -> bool {
 }
 
 /// Looks up one of the command's flags by its name, including the dashes.
-pub(super) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
+pub(in crate::cli) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
     let is_it = |argument: &&Arg| match flag.strip_prefix("--") {
         Some(long) => {
             let aliases = argument.get_all_aliases().unwrap_or_default();
@@ -108,7 +108,7 @@ pub(super) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
 }
 
 /// Whether the next word can be the flag's value.
-pub(super) fn takes_value(argument: &Arg) -> bool {
+pub(in crate::cli) fn takes_value(argument: &Arg) -> bool {
     matches!(argument.get_action(), ArgAction::Set | ArgAction::Append)
         && !argument.is_require_equals_set()
 }

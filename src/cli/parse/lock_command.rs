@@ -10,15 +10,20 @@ use etcdtool_client::{Error, Result};
 
 use super::grammar::grammar_for;
 use super::help_word::may_ask_for_help;
+use super::parse;
 use super::placement::command_first;
-use super::{Command, Parsed, parse};
+use crate::cli::{Command, Parsed};
 use crate::commands::shared::line::like_cobra;
 use crate::settings::table::{Setting, setting_named, settings};
 
 /// Checks the command line `words`, which was parsed as `command`. A flag that `lock` takes from
 /// behind COMMAND is a usage error. If etcdctl takes that flag there too, or in the drop-in, it
 /// only causes the returned warning.
-pub(super) fn check(command: &Command, words: &[OsString], mode: Mode) -> Result<Option<String>> {
+pub(in crate::cli) fn check(
+    command: &Command,
+    words: &[OsString],
+    mode: Mode,
+) -> Result<Option<String>> {
     let Some(line) = job_of(command).and_then(|job| Line::new(job, words, mode)) else {
         return Ok(None);
     };
@@ -57,7 +62,7 @@ fn is_taken_by_etcdctl(flag: &str) -> bool {
 
 /// The warning for a line that shows the help of `lock` instead of running COMMAND, as
 /// `lock backup pg_dump -h db` does.
-pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String> {
+pub(in crate::cli) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String> {
     if !has_job_without_help(words, mode) {
         return None;
     }
@@ -73,7 +78,7 @@ pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String>
 
 /// The error for a help flag after the first word of COMMAND. A script would otherwise get our help
 /// and exit code 0 instead of its job. The drop-in only warns, because etcdctl does the same.
-pub(super) fn error_for_help(words: &[OsString], mode: Mode) -> Option<Error> {
+pub(in crate::cli) fn error_for_help(words: &[OsString], mode: Mode) -> Option<Error> {
     if !mode.is_native() || !has_job_without_help(words, mode) {
         return None;
     }

@@ -14,7 +14,7 @@ use super::placement::find_below;
 use super::words::takes_value;
 
 /// Whether clap may read the word as the help flag, or as a group of short flags that contains it.
-pub(super) fn may_ask_for_help(word: &OsString) -> bool {
+pub(in crate::cli) fn may_ask_for_help(word: &OsString) -> bool {
     match word.as_encoded_bytes() {
         [b'-', b'-', name @ ..] => name == b"help",
         [b'-', letters @ ..] => letters.contains(&b'h'),
@@ -24,7 +24,7 @@ pub(super) fn may_ask_for_help(word: &OsString) -> bool {
 
 /// For a line to which `grammar` responds with the help: the error, if the word that caused it has
 /// more than switches after its `h`.
-pub(super) fn unknown_flag(
+pub(in crate::cli) fn unknown_flag(
     grammar: impl Fn() -> Grammar,
     words: &[OsString],
     mode: Mode,

@@ -24,6 +24,20 @@
 //!
 //! Do not add stages: each one makes it harder to predict how a line is read.
 
+pub(super) mod abbreviation;
+mod aliases;
+mod dropped;
+pub(super) mod from_glob;
+pub(super) mod grammar;
+pub(super) mod help_word;
+pub(super) mod lock_command;
+mod own_flags;
+pub(super) mod placement;
+mod respell;
+mod time_zone;
+pub(super) mod words;
+mod yes;
+
 use std::ffi::OsString;
 
 use clap::error::{ContextKind, ErrorKind};
@@ -31,16 +45,16 @@ use clap::{Arg, Command as Grammar, FromArgMatches};
 use etcdtool_client::Error;
 use etcdtool_client::base::mode::Mode;
 
-use super::abbreviation::Abbreviation;
-use super::grammar::{grammar_for, shortest_for, whole};
+use self::abbreviation::Abbreviation;
+use self::grammar::{grammar_for, shortest_for, whole};
+use self::own_flags::has_own_flag;
+use self::placement::command_first;
+use self::respell::readings;
 use super::groups::has;
 use super::help::{help_for, version};
 use super::hints::for_wrong_line;
-use super::own_flags::has_own_flag;
-use super::placement::command_first;
-use super::respell::readings;
 use super::row::Fact;
-use super::{Cli, Command, dropped, help_word, time_zone, yes};
+use super::{Cli, Command};
 use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
     command, explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text,

@@ -41,7 +41,7 @@ struct Line<'a> {
 ///
 /// `called_as` is the program's name. With the `behaviour` of etcdctl, the line has only etcdctl's
 /// flags, so it gets a warning only where the original reads it differently.
-pub(super) fn check(
+pub(in crate::cli) fn check(
     root: &Grammar,
     matches: &ArgMatches,
     words: &[OsString],

@@ -37,7 +37,7 @@ mod tests {
     use clap::{ArgAction, Command as Grammar};
 
     use super::*;
-    use crate::cli::words::takes_value;
+    use crate::cli::parse::words::takes_value;
 
     /// The flags that select, guard, or name a source or a destination. A second value is a
     /// usage error.

@@ -6,14 +6,14 @@ use std::ffi::OsString;
 use clap::{ArgMatches, Command as Grammar};
 use etcdtool_client::{Error, Result};
 
-use super::groups::has;
-use super::row::Fact;
+use crate::cli::groups::has;
+use crate::cli::row::Fact;
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
 
 /// A modifying command whose name was abbreviated on the command line.
 #[derive(Debug)]
-pub(super) struct Abbreviation {
+pub(in crate::cli) struct Abbreviation {
     command: String,
     /// The first line of the command's help.
     about: String,
@@ -22,7 +22,11 @@ pub(super) struct Abbreviation {
 impl Abbreviation {
     /// Detects an abbreviated modifying command. Returns `None` with `--yes` or `--dry-run`, which
     /// show that a change is intended.
-    pub(super) fn find(root: &Grammar, line: &ArgMatches, words: &[OsString]) -> Option<Self> {
+    pub(in crate::cli) fn find(
+        root: &Grammar,
+        line: &ArgMatches,
+        words: &[OsString],
+    ) -> Option<Self> {
         let mut command = root;
         let mut matches = line;
         let mut path = Vec::new();
@@ -43,7 +47,7 @@ impl Abbreviation {
 
     /// Fails for `revert`, whose abbreviation looks like a query. For other commands, asks for
     /// confirmation on a terminal; without one, only prints a warning.
-    pub(super) fn confirm(&self, cx: &Context) -> Result<()> {
+    pub(in crate::cli) fn confirm(&self, cx: &Context) -> Result<()> {
         let Self { command, about } = self;
         let warning = format!("the command is an abbreviation of '{command}': {about}");
         if command == "revert" {

@@ -9,7 +9,7 @@ use etcdtool_client::Error;
 
 use crate::commands::shared::overwrite::is_part_of_backup;
 
-pub(super) fn error(words: &[OsString]) -> Option<Error> {
+pub(in crate::cli) fn error(words: &[OsString]) -> Option<Error> {
     let options = words.iter().take_while(|word| *word != "--");
     let mut files = options.skip_while(|word| *word != "--from").skip(1).map(Path::new);
     let first = files.next()?;

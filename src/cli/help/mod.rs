@@ -1,15 +1,17 @@
 //! The help texts of the program and of its commands.
 
+pub(super) mod flag_groups;
+
 use std::ffi::OsString;
 
 use clap::builder::{StyledStr, Styles};
 use clap::{Arg, ArgAction, Command};
 use etcdtool_client::base::mode::Mode;
 
-use super::flag_groups::{common, grouped};
-use super::grammar::{grammar_for, root, whole};
+use self::flag_groups::{common, grouped};
 use super::groups::GROUPS;
-use super::placement::{command_first, subcommand};
+use super::parse::grammar::{grammar_for, root, whole};
+use super::parse::placement::{command_first, subcommand};
 use super::row::Origin;
 use crate::commands::local::help::topics;
 use crate::commands::local::version::version_of_original;

@@ -10,7 +10,7 @@ const COMMON: &str = "-h";
 const OTHERS: &str = "Other options";
 
 /// The arguments that `-h` shows, without their details.
-pub(super) fn common(command: &str, mut arguments: Vec<Arg>) -> Vec<Arg> {
+pub(in crate::cli) fn common(command: &str, mut arguments: Vec<Arg>) -> Vec<Arg> {
     if let Some((_, flags)) = lines(command).find(|(name, _)| *name == COMMON) {
         arguments.retain(|it| it.is_positional() || position(it, flags).is_some());
         arguments.sort_by_key(|it| position(it, flags));
@@ -20,7 +20,7 @@ pub(super) fn common(command: &str, mut arguments: Vec<Arg>) -> Vec<Arg> {
 }
 
 /// All arguments with their headings, in the order of the table.
-pub(super) fn grouped(command: &str, arguments: Vec<Arg>) -> Vec<Arg> {
+pub(in crate::cli) fn grouped(command: &str, arguments: Vec<Arg>) -> Vec<Arg> {
     let groups: Vec<_> = lines(command).filter(|(name, _)| *name != COMMON).collect();
     if groups.is_empty() {
         return arguments;

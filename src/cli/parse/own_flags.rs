@@ -12,7 +12,7 @@ const SKIP_CHECKS: [&str; 3] = ["all", "force", "yes"];
 
 /// Whether the line has a flag that etcdctl's command lacks. Global flags do not count, because
 /// they work in every mode.
-pub(super) fn has_own_flag(root: &Command, line: &ArgMatches) -> bool {
+pub(in crate::cli) fn has_own_flag(root: &Command, line: &ArgMatches) -> bool {
     let mut command = root;
     let mut matches = line;
     let mut path = Vec::new();

@@ -4,11 +4,11 @@ use std::ffi::OsString;
 
 use clap::Command;
 
-use super::groups::{row_of, rows};
-use super::row::Row;
+use crate::cli::groups::{row_of, rows};
+use crate::cli::row::Row;
 
 /// The subcommand that has this alias.
-pub(super) fn aliased<'a>(parent: &'a Command, word: &OsString) -> Option<&'a Command> {
+pub(in crate::cli) fn aliased<'a>(parent: &'a Command, word: &OsString) -> Option<&'a Command> {
     let has_alias = |row: &&Row| row.aliases.iter().any(|alias| word == alias);
     let row = match parent.get_name() {
         "etcdtool" => rows().find(has_alias),

@@ -9,7 +9,7 @@ type Line = Vec<OsString>;
 
 /// Rewrites a command line that failed to parse. Returns one candidate per matching rule, for the
 /// caller to parse again.
-pub(super) fn readings(words: &[OsString]) -> impl Iterator<Item = Line> {
+pub(in crate::cli) fn readings(words: &[OsString]) -> impl Iterator<Item = Line> {
     let rules = [prefix_first, wait_joined, wal_as_switch, wal_with_value];
     rules.into_iter().filter_map(|rule| rule(words.to_vec()))
 }

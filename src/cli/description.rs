@@ -1,6 +1,8 @@
 //! What the program has to know about each command before it runs. The matches have no wildcard,
 //! so that the compiler requires the answers for a new command.
 
+use std::time::Duration;
+
 use self::Target::{Backups, Cluster, Files, Local, OptionalCluster, QuorumRead, Variables};
 use super::Command;
 use crate::commands::auth::AuthCommand;
@@ -27,15 +29,52 @@ pub struct Description {
     /// Whether the command can prompt before it changes a cluster. It then first checks that all
     /// endpoints belong to one cluster, also in a script and in a preview.
     pub(super) prompts_before_change: bool,
+    pub(super) if_unreachable: IfUnreachable,
+    /// How long the command itself waits for a cluster. Its tunnel gets at least as long.
+    pub(super) own_wait: Duration,
+    /// Whether a command that works without a cluster asks one if it can.
+    pub(super) may_connect: bool,
+    /// What such a command warns of if its tunnel cannot be opened.
+    pub(super) warning_without_tunnel: Option<&'static str>,
+    /// Whether the command helps to find a mistake in the settings, and so runs in spite of one.
+    pub(super) helps_with_settings: bool,
+    /// Whether the output is a script for a shell, whose format etcdctl ignores.
+    pub(super) prints_script: bool,
+}
+
+/// What a command does about a cluster that it cannot reach.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum IfUnreachable {
+    Fails,
+    /// It reports a failed connection in its output, so it runs without its tunnel.
+    ReportsConnection,
+    /// Like `ReportsConnection`, and it also runs if `--wait-for-server` has run out.
+    ReportsOutage,
+    /// Like `ReportsOutage`, even if the certificates are on a host that is down. A monitor would
+    /// otherwise keep showing the last verdict.
+    GivesVerdict,
+    /// Like `ReportsConnection`, and it never waits, because a member without a leader is still
+    /// live.
+    AnswersProbe,
 }
 
 /// A command that can prompt before it changes the user's cluster.
 const PROMPTING: Description =
     Description { prompts_before_change: true, ..on(Cluster, NeedsNoReader) };
 
-/// A command that does not prompt before a change.
+/// A command that does not prompt before a change, and needs no other special treatment.
 const fn on(target: Target, work: Work) -> Description {
-    Description { target, work, prompts_before_change: false }
+    Description {
+        target,
+        work,
+        prompts_before_change: false,
+        if_unreachable: IfUnreachable::Fails,
+        own_wait: Duration::ZERO,
+        may_connect: false,
+        warning_without_tunnel: None,
+        helps_with_settings: false,
+        prints_script: false,
+    }
 }
 
 /// What a command works on, which decides the settings that apply.
@@ -133,14 +172,27 @@ impl Command {
             Self::User(command) => of_user(command),
             Self::Role(command) => of_role(command),
 
-            Self::Health(args) => on(files_if(args.reads_file()), NeedsNoReader),
-            Self::Diagnose(args) => on(files_if(args.reads_file()), NeedsNoReader),
+            Self::Health(args) => Description {
+                if_unreachable: if args.is_probe() {
+                    IfUnreachable::AnswersProbe
+                } else {
+                    IfUnreachable::GivesVerdict
+                },
+                own_wait: args.wait_timeout(),
+                ..on(files_if(args.reads_file()), NeedsNoReader)
+            },
+            Self::Diagnose(args) => Description {
+                if_unreachable: IfUnreachable::ReportsOutage,
+                ..on(files_if(args.reads_file()), NeedsNoReader)
+            },
             Self::Space(args) if args.reclaims() && !args.reads_file() => PROMPTING,
             Self::Space(args) => on(files_if(args.reads_file()), NeedsNoReader),
             Self::Top(args) if args.count.is_some() => on(Cluster, LongRead),
             Self::Top(_) => on(Cluster, Endless),
-            Self::Ping(args) if args.count.is_some() => on(Cluster, LongRead),
-            Self::Ping(_) => on(Cluster, NeedsNoReader),
+            Self::Ping(args) => Description {
+                if_unreachable: IfUnreachable::ReportsConnection,
+                ..on(Cluster, if args.count.is_some() { LongRead } else { NeedsNoReader })
+            },
             Self::Defrag(args) if args.is_local() => on(Local, NeedsNoReader),
             Self::Defrag(_) => on(Cluster, NeedsNoReader),
             Self::Endpoint(_) | Self::Alarm(_) => on(Cluster, NeedsNoReader),
@@ -156,10 +208,14 @@ impl Command {
             Self::Kube(command) => of_kube(command),
 
             Self::Config(command) => of_config(command),
-            Self::Version(_) => on(OptionalCluster, NeedsNoReader),
+            Self::Version(_) => Description {
+                may_connect: true,
+                helps_with_settings: true,
+                ..on(OptionalCluster, NeedsNoReader)
+            },
+            Self::Completion(_) => Description { prints_script: true, ..on(Local, NeedsNoReader) },
             Self::Playground(_)
             | Self::BoundToParent(_)
-            | Self::Completion(_)
             | Self::Man(_)
             | Self::Options(_)
             | Self::Help(_) => on(Local, NeedsNoReader),
@@ -197,7 +253,11 @@ fn of_member(command: &MemberCommand) -> Description {
     match command {
         Add(_) | Remove(_) | Replace(_) | Update(_) | Promote(_) => PROMPTING,
         SetAside(_) | List(_) => on(Cluster, NeedsNoReader),
-        Recover(_) => on(OptionalCluster, NeedsNoReader),
+        Recover(_) => Description {
+            may_connect: true,
+            warning_without_tunnel: Some("cannot check whether the old members are running"),
+            ..on(OptionalCluster, NeedsNoReader)
+        },
     }
 }
 
@@ -273,7 +333,9 @@ fn of_kube(command: &KubeCommand) -> Description {
 fn of_config(command: &ConfigCommand) -> Description {
     use ConfigCommand::{Delete, Explain, GetContexts, ImportEnv, ImportKube, Set, Use, View};
     match command {
-        Explain(_) => on(OptionalCluster, NeedsNoReader),
+        Explain(_) => {
+            Description { helps_with_settings: true, ..on(OptionalCluster, NeedsNoReader) }
+        }
         ImportEnv(_) => on(Variables, NeedsNoReader),
         GetContexts(_) | Use(_) | Set(_) | View(_) | Delete(_) | ImportKube(_) => {
             on(Local, NeedsNoReader)

@@ -1,8 +1,12 @@
 //! The command line: its grammar, its help, and the life of a command from arguments to exit code.
+//!
+//! Start reading at `run.rs`. `parse/` reads and repairs a line, `help/` writes the help, and
+//! `hints/` says what to do about an error.
 
 mod command;
 mod complete;
 mod description;
+mod drop_in;
 mod etcdctl;
 mod groups;
 mod help;
@@ -13,6 +17,7 @@ mod row;
 pub mod run;
 pub mod schema;
 mod snapshot_of_etcdctl;
+mod steps;
 
 use etcdtool_client::base::mode::Mode;
 

@@ -14,6 +14,10 @@ use crate::settings::context::Context;
 const TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(in crate::cli) async fn add_facts(error: Error, command: &Command, cx: &Context) -> Error {
+    // The drop-in prints no hints.
+    if cx.settings().mode.is_drop_in() {
+        return error;
+    }
     if error.kind() == Kind::NotFound
         && let Some(name) = error.missing_name().map(str::to_owned)
     {

@@ -86,6 +86,11 @@ impl Reporter {
     }
 
     #[must_use]
+    pub fn with_verbosity(self, quiet: bool, verbose: u8) -> Self {
+        Self { quiet, verbose, ..self }
+    }
+
+    #[must_use]
     pub fn on_terminal(mut self, terminal: bool) -> Self {
         self.terminal = terminal;
         self

@@ -25,6 +25,9 @@ use crate::settings::context::Context;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
+/// The result of work that has borrowed the terminal. The view shows its error, and carries on.
+pub(crate) type WorkResult<T> = Result<T>;
+
 pub(crate) struct Screen {
     /// Never dropped, because that panics if the terminal is gone. [`leave`] restores the cursor.
     terminal: ManuallyDrop<Terminal<CrosstermBackend<Stdout>>>,
@@ -125,12 +128,12 @@ impl Screen {
         self.resume()
     }
 
-    /// Lets another program use the terminal. `work` handles the signals meanwhile. If it fails
-    /// because of a signal other than Ctrl-C, that is the outer error, which ends the view.
+    /// Lets another program use the terminal. `work` handles the signals meanwhile. A signal other
+    /// than Ctrl-C makes this function fail, which ends the view.
     pub(crate) async fn lend<T>(
         &mut self,
         work: impl AsyncFnOnce(&mut Signals) -> Result<T>,
-    ) -> Result<Result<T>> {
+    ) -> Result<WorkResult<T>> {
         self.pause()?;
         let interrupt = Signal::Interrupt.exit_code();
         match work(&mut self.signals).await {

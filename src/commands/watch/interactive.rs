@@ -9,7 +9,7 @@ use etcdtool_client::watch::EventKind;
 
 use super::GREP_OF_DELETIONS;
 use super::line::{self, Line};
-use super::watches::{End, Watches};
+use super::watches::{End, OrderlyEnd, Watches};
 use crate::commands::next_signal;
 use crate::settings::context::Context;
 
@@ -29,12 +29,12 @@ pub(super) async fn run(
     outcome
 }
 
-/// Handles lines and events. After the inner error, the caller still closes the output's document.
+/// Handles lines and events.
 async fn run_lines(
     watches: &mut Watches<'_>,
     command: &[OsString],
     cx: &Context,
-) -> Result<Result<Outcome>> {
+) -> Result<OrderlyEnd> {
     let is_terminal = cx.is_interactive();
     if is_terminal {
         cx.reporter().line(PROMPT);

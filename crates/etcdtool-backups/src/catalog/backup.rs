@@ -356,6 +356,9 @@ fn read_snapshot(path: &Path) -> Option<(Option<i64>, Option<String>)> {
     Some((backend.revision().ok(), version))
 }
 
+/// A backup's JSON file, or the reason why it is missing or unusable.
+type RecordOrProblem = std::result::Result<BackupRecord, String>;
+
 impl Location {
     /// The newest backup name of a cluster, ignoring names that are far in the future.
     pub fn last_name(&self, cluster: u64) -> Result<Option<BackupName>> {
@@ -430,8 +433,8 @@ impl Location {
         Ok(removed)
     }
 
-    /// Reads the JSON file. The inner error says why it is missing or unusable.
-    fn read_record(&self, name: BackupName) -> Result<std::result::Result<BackupRecord, String>> {
+    /// Reads the JSON file.
+    fn read_record(&self, name: BackupName) -> Result<RecordOrProblem> {
         let record = match self.read(&name.record())? {
             Found::Missing => return Ok(Err(NO_RECORD.to_owned())),
             Found::Unreadable(reason) => Err(reason),

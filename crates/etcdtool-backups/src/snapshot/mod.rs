@@ -344,10 +344,11 @@ impl Snapshot {
     }
 }
 
+/// What was read from a database, unless that is damaged.
+pub type OrDamage<T> = std::result::Result<T, Damage>;
+
 /// Separates damage from the failure of a temporary file.
-pub fn damage_of<T>(
-    content: std::result::Result<T, etcd_files::Error>,
-) -> io::Result<std::result::Result<T, Damage>> {
+pub fn damage_of<T>(content: std::result::Result<T, etcd_files::Error>) -> io::Result<OrDamage<T>> {
     match content {
         Ok(content) => Ok(Ok(content)),
         Err(etcd_files::Error::Damage(damage)) => Ok(Err(damage)),

@@ -48,7 +48,10 @@ impl Input {
     }
 }
 
-pub(crate) type RecordChunk = Vec<std::result::Result<Record, RecordError>>;
+pub(crate) type RecordChunk = Vec<ReadRecord>;
+
+/// A record, or what is wrong with its part of the file.
+type ReadRecord = std::result::Result<Record, RecordError>;
 
 pub struct Feed {
     format: RecordFormat,
@@ -213,7 +216,7 @@ pub fn file_notice(warning: &FileWarning, name: &str, prunes: bool) -> Notice {
     }
 }
 
-fn record(pair: Pair<'_>) -> Result<std::result::Result<Record, RecordError>> {
+fn record(pair: Pair<'_>) -> Result<ReadRecord> {
     Ok(Ok(Record {
         key: pair.key.to_vec(),
         value: pair.value.to_vec(),
@@ -238,10 +241,7 @@ fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'stati
     Records::open(text, &options).map_err(|error| error.explained(name))
 }
 
-fn send_chunks(
-    records: impl Iterator<Item = std::result::Result<Record, RecordError>>,
-    chunks: &mpsc::Sender<RecordChunk>,
-) {
+fn send_chunks(records: impl Iterator<Item = ReadRecord>, chunks: &mpsc::Sender<RecordChunk>) {
     let mut chunk = Vec::new();
     let mut size = 0;
     for item in records {

@@ -25,6 +25,7 @@ use self::commands::Finished;
 use self::listing::Listing;
 use self::queue::Queue;
 pub(super) use self::timeout::not_started;
+use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{Signal, SpareSentinel};
 use etcdtool_client::watch::{RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher};
@@ -91,6 +92,10 @@ struct Watch {
     unhandled_revision: Option<i64>,
     waiting: Queue,
 }
+
+/// How the watches have ended, if the output's document can still be closed. Its error is a watch
+/// that has ended or timed out, whereas any other error aborts the output.
+pub(super) type OrderlyEnd = Result<Outcome>;
 
 pub(crate) enum End {
     /// The server ended a watch.

@@ -15,7 +15,7 @@ use futures_util::StreamExt;
 use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};
 
-use super::Watches;
+use super::{OrderlyEnd, Watches};
 use crate::commands::next_signal;
 
 /// How long the watch may take to notice a signal, and again to save its cursor after its command
@@ -73,7 +73,7 @@ impl Watches<'_> {
     }
 
     /// Like [`Watches::run_to_end`], but also ends after a signal.
-    async fn run_until_signal(&mut self, signals: &mut Option<Signals>) -> Result<Result<Outcome>> {
+    async fn run_until_signal(&mut self, signals: &mut Option<Signals>) -> Result<OrderlyEnd> {
         let stopper = self.stopper.clone();
         let mut running = pin!(self.run_to_end());
         let signal = tokio::select! {

@@ -10,7 +10,7 @@ use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Deadline, Error, Result};
 use futures_util::StreamExt;
 
-use super::{End, Watches};
+use super::{End, OrderlyEnd, Watches};
 use crate::output::go_duration;
 
 /// The minimum time that `--timeout` leaves after a listing, so that the watch restarts and the
@@ -24,10 +24,8 @@ const ROUND: Duration = Duration::from_millis(250);
 const WITHOUT_CURSOR: &str = "use a longer --timeout, or --cursor to continue in the next run";
 
 impl Watches<'_> {
-    /// Runs the watches until they end or time out. The inner error is a watch that has ended,
-    /// after which the caller still closes the output's document. The outer error aborts the
-    /// output.
-    pub(super) async fn run_to_end(&mut self) -> Result<Result<Outcome>> {
+    /// Runs the watches until they end or time out.
+    pub(super) async fn run_to_end(&mut self) -> Result<OrderlyEnd> {
         match self.run_until(self.deadline).await? {
             Some(end) => Ok(self.outcome(end)),
             None => Box::pin(self.end_at_timeout()).await,
@@ -59,16 +57,15 @@ impl Watches<'_> {
         }
     }
 
-    fn outcome(&self, end: End) -> Result<Outcome> {
+    fn outcome(&self, end: End) -> OrderlyEnd {
         match end {
             End::Command(failed) => Ok(failed.outcome(self.cx)),
             End::Watch(canceled) => Err(canceled.error),
         }
     }
 
-    /// Takes the last events, and runs the command for all events that were shown. The two errors
-    /// are as for [`Watches::run_to_end`].
-    async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
+    /// Takes the last events, and runs the command for all events that were shown.
+    async fn end_at_timeout(&mut self) -> Result<OrderlyEnd> {
         self.flush()?;
         // Without this check, the silence of a dead or lagging member would look like a time
         // without changes.

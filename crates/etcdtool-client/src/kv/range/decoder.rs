@@ -37,6 +37,9 @@ enum DecoderState {
     Field(usize),
 }
 
+/// A complete unit, or the minimum number of bytes that it lacks.
+type UnitOrMissing = Result<Unit, usize>;
+
 /// A part of the stream that is processed as a whole.
 enum Unit {
     /// The length of a frame or message header, and the state after it.
@@ -138,8 +141,8 @@ impl Decoder {
         Ok(taken)
     }
 
-    /// The first unit in `rest`, or the minimum number of missing bytes.
-    fn unit(&self, rest: &[u8]) -> Result<Result<Unit, usize>, DecodeFailure> {
+    /// The first unit in `rest`.
+    fn unit(&self, rest: &[u8]) -> Result<UnitOrMissing, DecodeFailure> {
         match self.state {
             DecoderState::Frame => self.message(rest),
             DecoderState::Wrapper(0) | DecoderState::Field(0) => {
@@ -162,7 +165,7 @@ impl Decoder {
         }
     }
 
-    fn message(&self, rest: &[u8]) -> Result<Result<Unit, usize>, DecodeFailure> {
+    fn message(&self, rest: &[u8]) -> Result<UnitOrMissing, DecodeFailure> {
         let Some((&[flag, a, b, c, d], _)) = rest.split_first_chunk::<FRAME>() else {
             return Ok(Err(FRAME - rest.len()));
         };

@@ -117,18 +117,18 @@ pub(crate) struct OneWatchArgs {
     /// Key [default: ETCDTOOL_WATCH_KEY]
     #[arg(add = Candidates::Keys)]
     pub(crate) key: Option<OsString>,
-    /// End of the range, not included; or another prefix
+    /// End of the range, not included
     #[arg(add = Candidates::Keys)]
     range_end: Option<OsString>,
     /// More prefixes to watch, with --prefix
-    #[arg(value_name = "PREFIX", add = Candidates::Keys)]
+    #[arg(value_name = "PREFIX", hide = true, add = Candidates::Keys)]
     more: Vec<OsString>,
     /// Run COMMAND for each event
     ///
     /// With -i, it runs only for watches without their own COMMAND.
     #[arg(last = true, value_name = "COMMAND")]
     pub(crate) command: Vec<OsString>,
-    /// Watch all keys with the prefix KEY
+    /// Watch all keys with the prefix KEY; takes several KEYs
     ///
     /// Any further arguments are prefixes too.
     #[arg(long)]

@@ -98,6 +98,17 @@ fn first_command_for_a_refused_certificate_prints_an_error_of_the_page() {
     assert!(ping.stdout_text().contains(quote), "{ping}");
 }
 
+#[test]
+fn recipe_for_prometheus_publishes_a_bad_verdict_under_set_e() {
+    let recipes = scripts(&page("monitoring"));
+    let recipe = recipes.iter().find(|script| script.contains("-o metrics")).unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let program = shell(folder.path(), &format!("set -e\n{recipe}"));
+    program.env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1").run().expect(0);
+    let metrics = std::fs::read_to_string(folder.path().join("etcd.prom")).unwrap();
+    assert!(metrics.contains("etcdtool_health{verdict=\"healthy\"} 0"), "{metrics}");
+}
+
 /// On a cluster of the version that the text is about.
 #[test]
 #[ignore = "full: older etcd"]

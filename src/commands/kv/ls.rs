@@ -43,7 +43,7 @@ pub struct LsArgs {
     levels: LevelsOptions,
     #[command(flatten)]
     filter: FilterOptions,
-    /// List the keys of all levels, without lines for prefixes
+    /// List all keys under the prefix, instead of one level
     #[arg(short, long)]
     recursive: bool,
     /// Show the last revision, version, lease and value size of each key

@@ -247,7 +247,7 @@ fn claim_is_kept_with_its_owner() {
     kubernetes.store("statefulsets/shop/db", SET, held("db", true));
     kubernetes.store_owned_disk(SET, true);
     let done = kubernetes.undelete("sts/db").expect(0);
-    assert_says(&done, &["the garbage collector will ignore it"]);
+    assert_says(&done, &["will not be deleted with its owner"]);
     assert!(!kubernetes.is_deleted(CLAIM) && kubernetes.policy() == "Retain");
 
     run(&kubernetes.server, "del /registry/statefulsets/shop/db").expect(0);

@@ -185,7 +185,7 @@ fn backups_have_earlier_changes_and_times() {
         // Another cluster's revisions are not mixed with the backups' revisions.
         let other = Cluster::deploy(&deployment, &[]);
         let mixed = tool(&other, words(&line)).run().expect(0);
-        let message = "only the changes in the backups: the backups belong to cluster";
+        let message = "not the cluster's history: the backups belong to cluster";
         assert!(mixed.stderr_text().contains(message), "{mixed}");
         for line in ["get k --at now", "get k --at 2026-01-01", "get k --backups ."] {
             run(&server, line).expect(2);

@@ -321,7 +321,7 @@ fn backups_with_a_higher_revision_are_not_replaced() {
     }
     for is_first in [true, false] {
         let created = create(server, &folder, "--keep-last 1 -q").run().expect(0);
-        let warning = format!("lower than in {old}: ");
+        let warning = format!("behind the backup {old}: ");
         assert_eq!(created.stderr_text().contains(&warning), is_first, "{created}");
         let backups = listed(&folder);
         assert_eq!(backups.len(), 2);

@@ -68,9 +68,14 @@ impl Catalog {
             let name = backup.name;
             let evidence = match now.continues(&backup.position()) {
                 Continuity::No(Break::Revision) => {
-                    format!("the revision is {}, lower than in {name}", now.revision)
+                    format!(
+                        "the cluster is at revision {}, which is behind the backup {name}",
+                        now.revision
+                    )
                 }
-                Continuity::No(_) => format!("the raft log has started over since {name}"),
+                Continuity::No(_) => {
+                    format!("the raft log has started over since the backup {name}")
+                }
                 Continuity::Yes | Continuity::Unknown => continue,
             };
             return Some(format!(
@@ -96,7 +101,10 @@ impl Catalog {
             .map(|file| file.last)
             .max()?;
         let evidence = if now.revision < saved {
-            format!("the revision is {}, but the saved changes go up to {saved}", now.revision)
+            format!(
+                "the cluster is at revision {}, but the saved changes go up to {saved}",
+                now.revision
+            )
         } else {
             format!("the raft log has started over since revision {saved} of the saved changes")
         };

@@ -52,7 +52,7 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<WriteVerdic
     let own_index = tail.commit_index.max(tail.applied_index);
     if index < own_index || index < index_for_new_revisions {
         return Some(WriteVerdict::Differs(format!(
-            "the cluster's revision {revision} at log entry {index} does not follow from the member's entry {own_index}, which can happen after a restore"
+            "the member's log (at entry {own_index}) does not fit the cluster's (at entry {index}), so one of them may have been restored"
         )));
     }
     None

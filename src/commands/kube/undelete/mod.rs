@@ -264,7 +264,7 @@ fn mention_effects(plan: &KubeUndeletePlan, after: &Reading, cx: &Context) {
         }
         if entry.is_owned && entry.state == State::Cancelled {
             cx.reporter().status_verbatim(&format!(
-                "{name} has an owner: the garbage collector will ignore it until kube-controller-manager restarts"
+                "{name} will not be deleted with its owner until kube-controller-manager restarts"
             ));
         }
     }

@@ -43,7 +43,7 @@ transaction. Unchanged keys and keys with a lease are never written. Paths and t
 ignored if they match .*, *~ or a pattern in the .etcdignore file at the top of a directory.
 
 Exit code 5 if the plan is refused, or if another client changes its keys first. Exit code 6 if it
-was written, but the prefix does not match.";
+was written, but another client has changed other keys meanwhile.";
 
 /// How often a transaction is sent while other clients write between the keys of its plan.
 const ATTEMPTS: usize = 10;
@@ -62,8 +62,8 @@ pub struct ApplyArgs {
     ///
     /// With raw, the default, each file is one key. With expand, a file cart.yaml that contains
     /// `port: 80` gives the key cart/port. With json, it gives the key cart with the value
-    /// {"port":80}. With merge, it sets the field port in the JSON object that the key cart has, and
-    /// keeps the other fields.
+    /// {"port":80}. With merge, it sets the field port in the JSON object that the key cart has,
+    /// and keeps the other fields.
     ///
     /// Documents are the files that end in .yaml, .yml, .json or .toml, and with expand also in
     /// .env or .properties. Other files are always single keys.
@@ -279,7 +279,7 @@ impl Deploy<'_> {
             return self.verify(plan).await;
         }
         let message =
-            "nothing was written: other clients keep writing keys that lie between the plan's keys";
+            "nothing was written, because other clients keep changing keys under the prefix";
         Err(conflict(Kind::ConditionNotMet, message).add_hint(
             "use --exclude to ignore their prefix, or --batched to compare only the changed keys",
         ))
@@ -323,16 +323,19 @@ impl Deploy<'_> {
             return Ok(());
         }
         let after = self.plan(revision).await.map_err(|error| {
-            Error::new(Kind::Unhealthy, "the plan was written, but the result could not be checked")
-                .because(&error)
-                .hint("use --dry-run to see whether any keys differ")
+            Error::new(
+                Kind::Unhealthy,
+                "the changes were applied, but the result could not be checked",
+            )
+            .because(&error)
+            .hint("use --dry-run to see whether any keys differ")
         })?;
         if after.changes.is_empty() && !self.has_leased_difference(&after) {
             return Ok(());
         }
         Err(conflict(
             Kind::Unhealthy,
-            "the plan was written, but the prefix does not match: another client has changed other keys meanwhile",
+            "the changes were applied, but another client has changed other keys meanwhile",
         ))
     }
 

@@ -90,12 +90,12 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
     Column {
         heading: "FSYNC",
-        about: "p99 of a WAL fsync: the disk",
+        about: "WAL fsync time (p99); a high value means a slow disk",
         cell: |member| Cell::judged(member.wal_fsync_p99_seconds, latency, thresholds::WAL_FSYNC),
     },
     Column {
         heading: "COMMIT",
-        about: "p99 of a backend commit: the disk",
+        about: "commit time (p99); a high value means a slow disk",
         cell: |member| {
             let time = member.backend_commit_p99_seconds;
             Cell::judged(time, latency, thresholds::BACKEND_COMMIT)
@@ -103,7 +103,7 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
     Column {
         heading: "PEERS",
-        about: "p99 of the round trip to other members: the network",
+        about: "round trip to other members (p99); high on a slow network",
         cell: |member| {
             let time = member.peer_round_trip_p99_seconds;
             Cell::judged(time, latency, thresholds::PEER_ROUND_TRIP)

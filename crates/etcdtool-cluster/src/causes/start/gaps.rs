@@ -29,17 +29,17 @@ fn of_unusable_log(log: &LogOutput) -> Option<Gap> {
     if let Some(error) = &log.read_error {
         Some(essential(
             format!("the end of {source}: {}", system_reason(error)),
-            "pass the whole log, because the diagnosis is based on its last start",
+            "pass the whole log, so that its last start can be diagnosed",
         ))
     } else if let Some(error) = &log.script_error {
         Some(essential(
             format!("etcd has logged nothing, but there is an error in {}", quote(log, error)),
-            "if that error made a startup script fail, fix it; otherwise pass etcd's standard error",
+            "fix the startup script, or pass etcd's own log",
         ))
     } else if !log.has_entries {
         Some(essential(
             format!("{source}: it contains no etcd log lines"),
-            "pass etcd's standard error, as JSON or in the text format of etcd 3.4",
+            "pass etcd's own log, as JSON or in the text format of etcd 3.4",
         ))
     } else if log.is_cut {
         Some(essential(

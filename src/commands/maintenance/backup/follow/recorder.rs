@@ -327,7 +327,7 @@ async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()>
     if !cluster.is_proxy(timeout).await || !cluster.has_namespace().await? {
         return Ok(());
     }
-    let message = "the endpoint is etcd's gRPC proxy with --namespace, which reports different keys in changes than in snapshots";
+    let message = "changes cannot be followed through etcd's gRPC proxy with --namespace";
     Err(Error::usage(message).hint("connect directly to the members"))
 }
 

@@ -55,7 +55,7 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
     follower.signal(Signal::KILL);
 
     let history = it.without_cluster(&format!("history {KEY}"));
-    assert_ends(assert_shows(history, "third", "other"), 0, &["only the changes in the backups"]);
+    assert_ends(assert_shows(history, "third", "other"), 0, &["using only the backups"]);
     for objects in ["cm/a", "cm"] {
         let log = it.without_cluster(&format!("kube log {objects} -n shop"));
         let log = assert_shows(log, "second -> third", "other");

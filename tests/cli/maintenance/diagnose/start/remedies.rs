@@ -109,7 +109,7 @@ fn data_is_kept_if_the_others_were_restored_with_the_same_ids() {
 
     // The cluster overtakes m3 in both revision and log index.
     it.repeat("etcdtool bench put --total 100 --clients 1 --yes");
-    it.assert_refused(&m3, "m3", "can happen after a restore");
+    it.assert_refused(&m3, "m3", "may have been restored");
     it.run("for n in $(seq 20); do etcdtool del nothing; done");
     it.assert_refused(&m3, "m3", "is missing the member's last write to key /app/35");
     it.run("etcdtool compaction 100 --physical");

@@ -29,7 +29,9 @@ impl ChosenTimeline {
         }
         let chosen = Self::choose(own, backups.file, start, connected)?;
         if let Some(reason) = &chosen.backups_only_reason {
-            reporter.warn_always(&format!("reading only the changes in the backups: {reason}"));
+            reporter.warn_always(&format!(
+                "using only the backups, and not the cluster's history: {reason}"
+            ));
         }
         chosen.lineage.warn(chosen.after, chosen.route.is_some(), reporter);
         all.name_timelines(chosen.own_times().next_back(), Selection::File, reporter);

@@ -170,9 +170,9 @@ fn commands_describe_one_program() {
     }
 }
 
-/// The files and folders in the page's table of the rules that can lose data.
+/// The files and folders in the table of the rules that can lose data.
 fn documented_rules() -> Vec<String> {
-    let page = fs::read_to_string(repository().join("ARCHITECTURE.md")).unwrap();
+    let page = fs::read_to_string(repository().join("docs/reference/SAFETY.md")).unwrap();
     let rows = page.lines().skip_while(|line| !line.starts_with("| rule |"));
     let rows = rows.skip(2).take_while(|line| line.starts_with('|'));
     let paths = rows.flat_map(|row| {

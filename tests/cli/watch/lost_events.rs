@@ -63,6 +63,17 @@ fn watch_notices_a_restore_that_raises_the_revision() {
 }
 
 #[test]
+fn interrupted_resync_after_a_restore_is_repeated() {
+    let mut it = Restorable::start();
+    let line = "watch app/ --prefix --initial --cursor at --resync --timeout 1s -o jsonl";
+    it.run(line).expect(0);
+    it.restore();
+    it.run(&format!("{line} -- false")).expect(1);
+    let repeated = it.run(line).expect(0);
+    assert!(repeated.stdout_text().contains(r#""old""#), "{repeated}");
+}
+
+#[test]
 fn watch_and_mirror_notice_the_way_back_to_data_that_is_ahead() {
     let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
     for _ in 0..20 {

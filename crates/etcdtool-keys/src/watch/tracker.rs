@@ -137,8 +137,6 @@ impl Tracker {
             cursor,
             is_saved: false,
         };
-        // After a restore, do not save yet, so that the file still reveals the restore until all
-        // keys are reported.
         if !is_restored {
             tracker.save()?;
         } else if let (Some(file), Some(keys)) = (&mut tracker.keys_file, &tracker.keys) {
@@ -232,7 +230,8 @@ impl Tracker {
     }
 
     pub fn save(&mut self) -> Result<()> {
-        if self.is_saved || self.awaits_initial_keys {
+        // After a restore, the file must still reveal it until all keys have been reported.
+        if self.is_saved || self.awaits_initial_keys || self.is_restored {
             return Ok(());
         }
         let Some(cursor) = &self.cursor else {

@@ -56,7 +56,7 @@ jobs:
           echo "$CA_PEM" > "$ETCDTOOL_CACERT"
           echo "$CERT_PEM" > "$ETCDTOOL_CERT"
           echo "$KEY_PEM" > "$ETCDTOOL_KEY"
-          export SOURCES='config/ prod/'
+          export SOURCES='config prod'
           # shellcheck disable=SC2086  # one word for each directory
           set -- $SOURCES --prefix app/ --documents expand --prune --max-deletes 10
           if [ "$GITHUB_EVENT_NAME" = push ]; then
@@ -65,6 +65,7 @@ jobs:
             # shellcheck disable=SC2016  # lock sets ETCD_LOCK_KEY for its command
             etcdtool lock deploy -- sh -ec '
               git fetch --quiet --no-recurse-submodules origin "$GITHUB_REF"
+              # If a source is a link or lies in a submodule, add the target of the link or the submodule to these paths.
               changed=$(git diff --name-only "$GITHUB_SHA" FETCH_HEAD -- $SOURCES .github)
               if [ -z "$changed" ]; then
                 etcdtool apply "$@" --fence "$ETCD_LOCK_KEY"

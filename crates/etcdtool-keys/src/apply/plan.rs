@@ -303,10 +303,10 @@ impl<'a> Planner<'a> {
     /// of its list.
     fn protected_keys(&self) -> Option<Refusal> {
         let danger = format!(
-            "an overlay or a list removes {} that the patterns of .etcdignore protect",
+            "an overlay or a list removes {} that a pattern protects (.*, *~ or one in .etcdignore)",
             self.protected
         );
-        let remedy = "to keep such a key, pass it to --exclude; if it is in an item of a list, use a map instead of the list, so that it cannot pass to another item";
+        let remedy = "if such a key is in a list, use a map instead, because the key could pass to another item; otherwise keep it with --exclude, or delete it with del first";
         (self.protected.count > 0).then(|| Refusal::new(danger, remedy))
     }
 

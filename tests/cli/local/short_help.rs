@@ -60,10 +60,15 @@ fn short_help_of_get_shows_how_to_detect_a_missing_key() {
 }
 
 #[test]
+fn short_help_of_get_does_not_refer_to_backups_without_listing_the_flag() {
+    let text = help("get -h", Mode::Native);
+    assert_eq!(text.contains("--backups"), flags(&text).contains(&"backups"), "{text}");
+}
+
+#[test]
 fn short_help_names_the_partner_of_a_flag() {
     for (command, partner) in [
         ("get", "--raw"),
-        ("get", "--backups"),
         ("wait", "--raw"),
         ("del", "--range"),
         ("undelete", "--wal"),

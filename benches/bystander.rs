@@ -55,18 +55,19 @@ struct Noticed {
 
 pub(crate) fn main() {
     let [_, keys] = sizes(1_000_000);
-    let runs = std::env::var("BENCH_RUNS").map_or(3, |runs| runs.parse().unwrap());
+    let runs = std::env::var("BENCH_RUNS").map_or(7, |runs| runs.parse().unwrap());
     println!("etcd {}, {keys} keys, {runs} runs", newest());
     for job in &JOBS {
         println!("{} {}", job.line, job.flag);
         for client in [Client::Etcdctl, Client::Etcdtool] {
             let all = Vec::from_iter((0..runs).map(|_| observe(job, client, keys)));
             let writes = with_range(&Vec::from_iter(all.iter().map(|it| it.longest_write)));
+            let failed = all.iter().filter(|it| it.longest_write >= WRITE_TIMEOUT).count();
             let lost = all.iter().filter(|it| it.has_lost_lease).count();
             let second = all.iter().filter(|it| it.has_lost_second_lease).count();
             let times = with_range(&Vec::from_iter(all.iter().map(|it| it.job_time)));
             print!(
-                "  {client:?}: longest write {writes}, lease lost in {lost} of {runs}, second lease in {second}, job {times}"
+                "  {client:?}: longest write {writes}, a write failed in {failed} of {runs}, lease lost in {lost}, second lease in {second}, job {times}"
             );
             match all.iter().map(|it| it.memory >> 20).max() {
                 Some(memory @ 1..) => println!(", {memory} MiB"),

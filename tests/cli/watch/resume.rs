@@ -311,3 +311,24 @@ fn outage_and_its_end_are_warnings_in_json() {
         }
     }
 }
+
+#[test]
+fn observer_reports_the_end_of_an_outage_that_began_just_after_a_reconnect() {
+    let mut member = Member::start(&newest(), &[]);
+    member.tool(words("put vote/1 me")).run().expect(0);
+    let mut observer = Running::start(member.tool(words("elect vote --listen -o jsonl")));
+    observer.line();
+    // Without a leader, the next stream has had no message when the second outage begins.
+    member.tool(words("del vote/1")).run().expect(0);
+
+    for is_second in [false, true] {
+        member.end(Signal::KILL);
+        observer.wait_for_stderr(r#"{"warning":"still waiting: "#);
+        member.restart();
+        if is_second {
+            member.wait_until_ready();
+            member.tool(words("put vote/2 you")).run().expect(0);
+        }
+        observer.wait_for_stderr(r#" again"}"#);
+    }
+}

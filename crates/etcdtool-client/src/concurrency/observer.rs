@@ -16,6 +16,8 @@ const PAUSE: Duration = Duration::from_millis(250);
 /// also the delay after a stream that has not worked.
 const SETTLED: Duration = Duration::from_secs(1);
 
+const RECOVERED: &str = "observing the election again";
+
 /// The result of asking for the leader.
 enum Check {
     Answered(Option<PbLeaderResponse>),
@@ -69,6 +71,9 @@ impl<'a> Observer<'a> {
             let leader = match received {
                 Ok(Some(leader)) => {
                     self.cuts = Cuts::default();
+                    // `reconnect` does not end a wait for a stream that failed as soon as it was
+                    // opened, because the next stream may fail, too.
+                    self.connection.report_end_of_wait(self.connection.reporter(), RECOVERED);
                     Some(leader)
                 }
                 // The server gives no reason, also if it refuses the user. Reconnecting finds that.
@@ -139,7 +144,7 @@ impl<'a> Observer<'a> {
                 Check::Answered(leader) => {
                     if has_reported {
                         let reporter = self.connection.reporter();
-                        self.connection.report_recovery(reporter, "observing the election again");
+                        self.connection.report_recovery(reporter, RECOVERED);
                     }
                     return Ok(leader);
                 }

@@ -22,11 +22,19 @@ impl Connection {
     /// Prints that a stream works again. If a wait was reported, this is printed in every format,
     /// and so is the next wait, even if it has the same cause.
     pub(crate) fn report_recovery(&self, reporter: &Reporter, message: &str) {
-        if self.forget_messages(STILL_WAITING) {
-            reporter.status_in_every_format(message);
-        } else {
+        if !self.report_end_of_wait(reporter, message) {
             reporter.status(message);
         }
+    }
+
+    /// Like [`Connection::report_recovery`], but prints nothing unless a wait was reported. Returns
+    /// whether one was.
+    pub(crate) fn report_end_of_wait(&self, reporter: &Reporter, message: &str) -> bool {
+        let has_waited = self.forget_messages(STILL_WAITING);
+        if has_waited {
+            reporter.status_in_every_format(message);
+        }
+        has_waited
     }
 
     /// Like [`Connection::report_wait`], but prints only problems with credentials, and not members

@@ -1,7 +1,7 @@
 //! Runs a command line and returns its exit code.
 //!
-//! This file has the steps under our own name. `drop_in.rs` has those of `etcdctl` and `etcdutl`,
-//! and `steps.rs` what they share.
+//! This file runs the program as `etcdtool`, and `drop_in.rs` runs it as `etcdctl` or `etcdutl`.
+//! Both use the functions in `steps.rs`.
 
 use std::ffi::OsString;
 

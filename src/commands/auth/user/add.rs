@@ -29,7 +29,7 @@ use crate::settings::options::{GuardOptions, secret};
 /// as in etcdctl, but are visible in the process list.
 ///
 /// With --if-absent, the password of an existing user is neither compared nor changed. The exit
-/// code is 5 if that user lacks a role or a permission that you have named.
+/// code is 5 if that user is missing a role or a permission that you asked for.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

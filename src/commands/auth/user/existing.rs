@@ -27,8 +27,8 @@ pub(super) struct Wanted<'a> {
 }
 
 impl Wanted<'_> {
-    /// Reads the user, and fails if it lacks any of the wanted access. With `is_expected`, a
-    /// parallel run has begun to add the user, so this also waits for the user itself.
+    /// Reads the user, and fails if a wanted role or permission is missing. `is_expected` means
+    /// that a parallel run has begun to add the user, so this also waits for the user to appear.
     pub(super) async fn find(
         &self,
         is_expected: bool,
@@ -51,7 +51,7 @@ impl Wanted<'_> {
         }
     }
 
-    /// The first wanted role or permission that a user with the roles `held` lacks.
+    /// Describes the first wanted role or permission that the roles in `held` do not provide.
     async fn missing_access(&self, held: &[String], auth: &AuthClient) -> Result<Option<String>> {
         if let Some(role) = self.roles.iter().find(|role| !held.contains(role)) {
             return Ok(Some(format!("does not have the role '{role}'")));

@@ -85,7 +85,7 @@ impl Deleted {
         self.keys.iter().max() < other.keys.iter().min()
     }
 
-    /// Whether the two key ranges overlap, which those of one command never do.
+    /// Whether the two key ranges overlap. The batches of one command never overlap.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         !self.is_below(other) && !other.is_below(self)
     }

@@ -16,15 +16,13 @@ use crate::commands::maintenance::defrag::output::DefragOutput;
 use crate::commands::maintenance::endpoint::EndpointArgs;
 use crate::commands::maintenance::endpoint::hashkv::HashkvArgs;
 use crate::commands::maintenance::endpoint::hashkv::output::HashkvOutput;
-use crate::commands::maintenance::endpoint::health::check;
 use crate::commands::maintenance::endpoint::health::output::{
     EndpointHealth, EndpointHealthOutput,
 };
+use crate::commands::maintenance::endpoint::health::{check, prints_only_healthy};
 use crate::commands::maintenance::endpoint::status::output::EndpointStatusOutput;
 use crate::output::{Printer, go_duration};
-use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::WriteOut;
 
 pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointHealthOutput>()?;
@@ -37,7 +35,7 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
     if health.ok {
         return Ok(Outcome::DONE);
     }
-    if printer.format() == Format::Etcdctl(WriteOut::Simple) {
+    if prints_only_healthy(printer) {
         for endpoint in &health.endpoints {
             if let Some(problem) = &endpoint.problem {
                 let name = &endpoint.endpoint;

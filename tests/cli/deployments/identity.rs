@@ -51,7 +51,9 @@ fn member_that_has_founded_another_cluster_is_no_voter() {
     wait_for("both clusters", || [0, 1, 2].map(|it| run("put k v", it).code) == [0; 3]);
     for line in ["health --sample 0", "endpoint health --cluster", "ping --cluster"] {
         let failed = run(line, 0).expect(6);
-        assert!(failed.stdout_text().contains("another cluster"), "{failed}");
+        let is_on_stderr = line.starts_with("endpoint");
+        let report = if is_on_stderr { failed.stderr_text() } else { failed.stdout_text() };
+        assert!(report.contains("another cluster"), "{failed}");
     }
     run("member remove m2 --dry-run", 0).expect(5);
     run(&format!("member replace m3 --peer-urls {peer_url} --dry-run"), 0).expect(0);
@@ -65,7 +67,7 @@ fn member_is_not_compared_with_itself() {
     site.flags = format!("--endpoints {first},{}", first.replace("127.0.0.1", "localhost"));
     for line in ["endpoint hashkv --compare", "endpoint health --cluster"] {
         let failed = site.run(line).expect(6);
-        assert!(failed.stdout_text().contains("from here"), "{failed}");
+        assert!(failed.stderr_text().contains("from here"), "{failed}");
     }
 }
 

@@ -53,7 +53,7 @@ fn nospace_alarm_is_listed_and_disarmed() {
         assert!(status["errors"].to_string().contains("NOSPACE"), "{status}");
         let unhealthy = run(&server, "endpoint health").expect(6);
         let problem = "is unhealthy: alarm raised: NOSPACE";
-        assert!(unhealthy.stdout_text().contains(problem), "{unhealthy}");
+        assert!(unhealthy.stderr_text().contains(problem), "{unhealthy}");
         let used = status["quota_used_percent"].as_f64();
         assert_eq!(used.is_some_and(|used| used > 90.0), version.at_least(&[3, 6]));
         check("alarm", &run(&server, "alarm list -o json").json());

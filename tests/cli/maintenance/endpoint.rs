@@ -48,7 +48,7 @@ fn endpoint_commands_exit_with_6_if_one_member_is_down() {
         let mut expected = in_order.clone();
         expected.sort_unstable();
         assert_eq!(listed, expected);
-        for format in FORMATS {
+        for format in FORMATS.into_iter().filter(|format| *format != "plain") {
             let shown = run(&cluster, &format!("{command} --cluster -o {format}")).expect(6);
             for endpoint in &cluster.endpoints {
                 assert_eq!(shown.stdout_text().matches(endpoint.as_str()).count(), 1, "{shown}");
@@ -76,22 +76,20 @@ fn unreachable_endpoints_exit_with_3_for_status_and_6_for_health() {
     let server = SERVERS.newest();
     let down = "--endpoints 127.0.0.1:1,127.0.0.1:2";
     let status = run(server, &format!("endpoint status {down}")).expect(3);
-    assert_eq!(status.stdout_text().lines().count(), 2, "{status}");
     let health = run(server, &format!("endpoint health {down}")).expect(6);
-    assert_eq!(health.stdout_text().lines().count(), 2, "{health}");
     insta::assert_snapshot!(format!("{}\n{}", status.snapshot(), health.snapshot()), @r#"
         code: 3
         --- stdout
-        127.0.0.1:1, unreachable, connect: connection refused, nothing is listening there
-        127.0.0.1:2, unreachable, connect: connection refused, nothing is listening there
         --- stderr
+        warning: no status from 127.0.0.1:1: connect: connection refused, nothing is listening there
+        warning: no status from 127.0.0.1:2: connect: connection refused, nothing is listening there
         hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
 
         code: 6
         --- stdout
-        127.0.0.1:1 is unhealthy: connect: connection refused, nothing is listening there
-        127.0.0.1:2 is unhealthy: connect: connection refused, nothing is listening there
         --- stderr
+        warning: 127.0.0.1:1 is unhealthy: connect: connection refused, nothing is listening there
+        warning: 127.0.0.1:2 is unhealthy: connect: connection refused, nothing is listening there
         hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
         "#);
     run(server, &format!("endpoint health --cluster {down}")).expect(3);
@@ -105,6 +103,21 @@ fn endpoint_without_a_row_in_a_format_of_etcdctl_is_named_on_stderr() {
         let shown = run(server, &line).expect(6);
         assert!(!shown.stdout_text().contains(&dead), "{shown}");
         assert!(shown.stderr_text().contains(&dead), "{shown}");
+    }
+}
+
+#[test]
+fn plain_output_reports_a_failed_endpoint_only_on_stderr() {
+    let (server, dead) = (SERVERS.newest(), free_url());
+    for command in ["health", "status", "hashkv", "hashkv --backend", "hashkv --compare"] {
+        for flags in ["", "-q -o plain"] {
+            let line =
+                format!("endpoint {command} {flags} --endpoints {},{dead}", server.endpoints[0]);
+            let shown = run(server, &line).expect(6);
+            assert_eq!(shown.stdout_text().lines().count(), 1, "{shown}");
+            assert!(!shown.stdout_text().contains(&dead), "{shown}");
+            assert!(shown.stderr_text().contains(&dead), "{shown}");
+        }
     }
 }
 

@@ -14,8 +14,7 @@ use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::kv;
 use etcdtool_client::{Endpoint, Error, Result};
 
-use crate::output::Printer;
-use crate::settings::Format;
+use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 
 /// Show the status and health of each endpoint
@@ -87,8 +86,8 @@ fn left_out(member: &PbMember) -> String {
     format!("the member at {peer_urls} has not started; skipping it")
 }
 
-/// Builds an error without a message, because the rows already show the reasons. If every endpoint
-/// failed, it carries the first error's hint, which the rows do not show.
+/// Builds an error without a message, because the rows or the warnings already show the reasons. If
+/// every endpoint failed, it carries the first error's hint, which they do not show.
 pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Error>>) -> Error {
     let verdict = Error::already_reported(kind);
     let errors: Option<Vec<_>> = errors.collect();
@@ -124,15 +123,15 @@ pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
     }
 }
 
-/// Reports failed endpoints on stderr if the output format is etcdctl's, which has no rows for
-/// them.
-pub(super) fn warn_of_missing_rows<T>(
-    answers: &[(String, Result<T>)],
+/// Reports failed endpoints on stderr if `O` is printed as plain text or in one of etcdctl's
+/// formats, which have no rows for them.
+pub(super) fn warn_of_missing_rows<O: Output>(
+    answers: &[(String, Result<impl Sized>)],
     subject: &str,
     cx: &Context,
     printer: &Printer,
 ) {
-    if !matches!(printer.format(), Format::Etcdctl(_)) {
+    if !printer.is_plain::<O>() {
         return;
     }
     for (endpoint, answer) in answers {

@@ -3,9 +3,7 @@
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::support::{
-    Cluster, Servers, Transcript, newest, normalize, run, signal, tool, wait_for, words,
-};
+use crate::support::{Cluster, Servers, Transcript, newest, run, signal, tool, wait_for, words};
 
 static SERVERS: Servers = Servers::new();
 
@@ -71,13 +69,13 @@ fn hashkv_covers_keys_up_to_a_revision() {
 }
 
 #[test]
-fn hashkv_failures_have_a_row_and_an_exit_code() {
+fn hashkv_failures_have_a_warning_and_an_exit_code() {
     let server = Cluster::start(&newest(), 1, &[]);
     let future = run(&server, "endpoint hashkv --rev 1000").expect(1);
-    assert!(future.stdout_text().contains("required revision is a future revision"), "{future}");
+    assert!(future.stderr_text().contains("required revision is a future revision"), "{future}");
     let both = format!("{},127.0.0.1:1", server.endpoint_list());
     let some = run(&server, &format!("endpoint hashkv --endpoints {both}")).expect(6);
-    assert_eq!(some.stdout_text().lines().count(), 2, "{some}");
+    assert_eq!(some.stdout_text().lines().count(), 1, "{some}");
     run(&server, "endpoint hashkv --endpoints 127.0.0.1:1").expect(3);
     for wrong in [
         "--rev x",
@@ -260,7 +258,7 @@ fn hashkv_compare_needs_a_common_revision() {
     );
     assert!(diverged_servers.stdout_text().contains("compacted at 3"), "{diverged_servers}");
     let gone = run(&clusters[0], &compare(&clusters, "--rev 2")).expect(6);
-    assert!(gone.stdout_text().contains("has been compacted"), "{gone}");
+    assert!(gone.stderr_text().contains("has been compacted"), "{gone}");
 }
 
 #[test]
@@ -293,10 +291,8 @@ fn hashkv_compare_is_inconclusive_with_a_dead_member() {
     let open = tool(&cluster, words("endpoint hashkv --compare --cluster")).run();
     let open = open.expect(6);
     assert!(open.stdout_text().starts_with("not all members returned a hash: "), "{open}");
-    assert!(open.stdout_text().contains(&format!("none from {dead}: connect: ")), "{open}");
-    assert_eq!(
-        normalize(open.stderr_text()),
-        "error: not all members returned a hash (missing: m2)\n"
-    );
+    let stderr = open.stderr_text();
+    assert!(stderr.starts_with(&format!("warning: no hash from {dead}: connect: ")), "{open}");
+    assert!(stderr.ends_with("error: not all members returned a hash (missing: m2)\n"), "{open}");
     run(&cluster, "endpoint hashkv --cluster").expect(6);
 }

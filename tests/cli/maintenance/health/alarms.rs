@@ -45,7 +45,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
             ("space", 0, "77 (not a member)"),
             ("space -o table", 0, "77 (not a member)"),
             ("endpoint status -o table", 0, "alarm NOSPACE of 77"),
-            ("endpoint health", 6, "alarm raised: NOSPACE"),
+            ("endpoint health -o jsonl", 6, "alarm raised: NOSPACE"),
             ("top -c 1 -i 100ms", 0, "alarms=NOSPACE"),
             ("upgrade check", 5, "NOSPACE alarm is left over from 77, "),
             // As with every NOSPACE, it serves reads and deletions.

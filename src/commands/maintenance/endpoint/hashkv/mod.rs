@@ -79,12 +79,18 @@ pub(super) async fn run(
         let (endpoints, names) = members::ask_each(&all.endpoints(cx).await?, cx, backend).await;
         let hashes = Hashes { endpoints, rev: 0, names };
         printer.print(&BackendHashOutput(HashkvOutput(&hashes)))?;
+        endpoint::warn_of_missing_rows::<BackendHashOutput<'_>>(
+            &hashes.endpoints,
+            "hash",
+            cx,
+            printer,
+        );
         return endpoint::outcome(&hashes.endpoints);
     }
     printer.check::<HashkvOutput<'_>>()?;
     let hashes = hash_each(&all.endpoints(cx).await?, args.rev, cx).await;
     printer.print(&HashkvOutput(&hashes))?;
-    endpoint::warn_of_missing_rows(&hashes.endpoints, "hash", cx, printer);
+    endpoint::warn_of_missing_rows::<HashkvOutput<'_>>(&hashes.endpoints, "hash", cx, printer);
     endpoint::outcome(&hashes.endpoints)
 }
 
@@ -123,7 +129,14 @@ async fn compare(
         Some(found) => Error::new(kind, found.sentence()).hint(found.hint()),
         None => Error::new(kind, describe_failure(verdict, &hashes)),
     };
-    printer.print(&HashkvCompareOutput { hashes, verdict, found })?;
+    let output = HashkvCompareOutput { hashes, verdict, found };
+    printer.print(&output)?;
+    endpoint::warn_of_missing_rows::<HashkvCompareOutput>(
+        &output.hashes.endpoints,
+        "hash",
+        cx,
+        printer,
+    );
     match verdict {
         HashVerdict::Equal => Ok(Outcome::DONE),
         _ => Err(error),

@@ -197,11 +197,8 @@ impl Output for HashkvOutput<'_> {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        for HashView { endpoint, hash, error, .. } in views(self.0) {
-            match hash {
-                Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision)?,
-                None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default())?,
-            }
+        for (endpoint, hash) in self.0.answered() {
+            writeln!(out, "{endpoint}, {}, {}", hash.hash, hashed_revision(hash, self.0.rev))?;
         }
         Ok(())
     }
@@ -256,8 +253,8 @@ impl Output for BackendHashOutput<'_> {
 }
 
 impl HashkvCompareOutput {
-    /// Describes the verdict, the members grouped by hash, and the endpoints without a hash.
-    pub fn sentence(&self) -> String {
+    /// Describes the verdict and the members grouped by hash, followed by `failures`.
+    fn sentence(&self, failures: impl IntoIterator<Item = String>) -> String {
         let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
         for (index, hash) in self.hashes.by_index() {
             let revision = hashed_revision(hash, self.hashes.rev);
@@ -271,7 +268,10 @@ impl HashkvCompareOutput {
                 None => hash,
             }
         });
-        let reasons: Vec<_> = groups.chain(self.hashes.missing()).collect();
+        let reasons: Vec<_> = groups.chain(failures).collect();
+        if reasons.is_empty() {
+            return self.verdict.words().to_owned();
+        }
         format!("{}: {}", self.verdict.words(), reasons.join("; "))
     }
 }
@@ -281,7 +281,7 @@ impl View for HashkvCompareOutput {
         HashkvCompareDocument {
             ok: self.verdict == HashVerdict::Equal,
             verdict: self.verdict,
-            reason: self.sentence(),
+            reason: self.sentence(self.hashes.missing()),
             different_keys: self
                 .found
                 .as_ref()
@@ -295,7 +295,7 @@ impl Output for HashkvCompareOutput {
     const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        out.sentence(&self.sentence())
+        out.sentence(&self.sentence([]))
     }
 
     fn table(&self) -> Table {

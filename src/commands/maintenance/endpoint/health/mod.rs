@@ -29,7 +29,8 @@ Examples:
   etcdtool endpoint health -o json | jq '.endpoints[] | select(.healthy | not)'
 
 An endpoint is healthy if it serves a linearizable read and no alarm is raised. Exit code 6 if
-one is unhealthy, 7 if the login is refused. Certificates that expire soon cause a warning only.";
+one is unhealthy, 7 if the login is refused. Certificates that expire soon cause a warning only.
+With plain output, unhealthy endpoints are reported only on stderr.";
 
 /// Check the health of endpoints
 #[derive(Args, Clone, Debug)]
@@ -63,8 +64,7 @@ pub(super) async fn run(
     if health.ok {
         return Ok(Outcome::DONE);
     }
-    // This format prints only the healthy endpoints, so report the others on stderr.
-    if printer.format() == Format::Etcdctl(WriteOut::Simple) {
+    if prints_only_healthy(printer) {
         for line in health.endpoints.iter().filter_map(EndpointHealth::complaint) {
             cx.reporter().warn_always(&line);
         }
@@ -74,6 +74,15 @@ pub(super) async fn run(
     let is_refused = errors.clone().flatten().any(|error| error.kind() == Kind::Refused)
         && !health.endpoints.iter().any(|one| one.healthy);
     Err(endpoint::verdict(if is_refused { Kind::Refused } else { Kind::Unhealthy }, errors))
+}
+
+/// Whether the format leaves out the unhealthy endpoints, which must then be reported on stderr.
+/// On stdout, `grep healthy` would match them.
+pub(crate) fn prints_only_healthy(printer: &Printer) -> bool {
+    match printer.format() {
+        Format::Etcdctl(format) => format == WriteOut::Simple,
+        Format::Ours(_) => printer.is_plain::<EndpointHealthOutput>(),
+    }
 }
 
 /// The row of a voter that has never started. It has no client URL yet, so its peer URLs name it.

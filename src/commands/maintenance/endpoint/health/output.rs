@@ -126,14 +126,15 @@ impl Output for EndpointHealthOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        self.endpoints.iter().try_for_each(|health| {
-            let endpoint = &health.endpoint;
-            let took = readable_duration(health.took);
-            match health.complaint() {
-                None => writeln!(out, "{endpoint} is healthy: took {took}"),
-                Some(line) => writeln!(out, "{line}"),
-            }
-        })
+        for health in self.endpoints.iter().filter(|health| health.healthy) {
+            writeln!(
+                out,
+                "{} is healthy: took {}",
+                health.endpoint,
+                readable_duration(health.took)
+            )?;
+        }
+        Ok(())
     }
 
     fn table(&self) -> Table {

@@ -27,7 +27,8 @@ Exit code 6 if some endpoints did not respond, 3 if none did, 7 if the login was
 
 /// Show version, database size, role and raft progress of endpoints
 ///
-/// Endpoints that are down also get a row; with -w they are listed on stderr.
+/// Tables and JSON also show the endpoints that are down. With plain output and -w, they are
+/// reported only on stderr.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct StatusArgs {}
@@ -47,7 +48,12 @@ pub(super) async fn run(
         Box::pin(deadline.limit(add_quotas(&mut statuses, &endpoints, cx))).await;
     }
     printer.print(&statuses)?;
-    endpoint::warn_of_missing_rows(&statuses.endpoints, "status", cx, printer);
+    endpoint::warn_of_missing_rows::<EndpointStatusOutput>(
+        &statuses.endpoints,
+        "status",
+        cx,
+        printer,
+    );
     endpoint::warn_of_variables(statuses.endpoints.iter().filter_map(|it| it.1.as_ref().err()), cx);
     endpoint::outcome(&statuses.endpoints)
 }

@@ -257,10 +257,10 @@ impl Output for EndpointStatusOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        self.endpoints.iter().try_for_each(|(endpoint, status)| match status {
-            Ok(status) => writeln!(out, "{}", etcdctl_row(endpoint, status).join(", ")),
-            Err(error) => writeln!(out, "{endpoint}, unreachable, {}", error.reason()),
-        })
+        for (endpoint, status) in self.answered() {
+            writeln!(out, "{}", etcdctl_row(endpoint, status).join(", "))?;
+        }
+        Ok(())
     }
 
     fn table(&self) -> Table {

@@ -59,8 +59,10 @@ fn answers_are_those_of_the_server() {
             for keys in KEYS {
                 let mut allowed = USERS.to_vec();
                 allowed.retain(|user| is_allowed(&cluster, user, access, keys));
-                let listed = ask("root", &format!("auth who-can {access} {keys}")).expect(0);
-                assert_eq!(Vec::from_iter(listed.stdout_text().lines()), allowed, "{listed}");
+                let listed = ask("root", &format!("auth who-can {access} {keys} -o json"));
+                let users = listed.expect(0).json()["users"].take();
+                let names = Vec::from_iter(users.as_array().unwrap().iter().map(|it| &it["user"]));
+                assert_eq!(names, allowed, "{access} {keys}");
                 let code = if allowed.contains(&"two") { 0 } else { 5 };
                 ask("two", &format!("auth can-i {access} {keys}")).expect(code);
             }
@@ -72,7 +74,8 @@ fn answers_are_those_of_the_server() {
         assert_eq!(no.stdout_text(), "no\n");
         let partly = ask("root", "auth who-can write b f -o json").expect(0).json();
         check("auth-who-can", &partly);
-        assert_eq!(partly["partial_users"], json!([{"user": "one", "roles": ["first"]}]));
+        let one = json!({"user": "one", "roles": ["first"], "all_keys": false});
+        assert_eq!(partly["partial_users"], json!([one]));
         ask("root", "auth can-i write k --as nobody").expect(4);
         ask("one", "auth can-i write k --as two").expect(7);
         ask("one", "auth who-can write k").expect(7);
@@ -95,4 +98,20 @@ fn everything_is_allowed_without_authentication() {
     for line in ["write", "eat k", "read ''", "read b a", "read a b --prefix"] {
         run(&cluster, &format!("auth can-i {line}")).expect(2);
     }
+}
+
+#[test]
+fn who_can_lists_users_with_a_part_of_the_range() {
+    let cluster = with_users(&newest());
+    let listed = |flags: &str| {
+        let done = run(&cluster, &format!("auth who-can write {flags}")).expect(0);
+        done.stdout_text().to_owned()
+    };
+    assert_eq!(listed("b f"), "root\ntwo\none\n");
+    let lines = listed("b f -o jsonl");
+    let last = lines.lines().last();
+    assert_eq!(last, Some(r#"{"user":"one","roles":["first"],"all_keys":false}"#), "{lines}");
+    let table = listed("b f -o table");
+    assert!(table.lines().any(|row| row.contains("one") && row.contains("some")), "{table}");
+    assert!(!listed("b -o table").contains("KEYS"));
 }

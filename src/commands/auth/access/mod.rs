@@ -39,9 +39,11 @@ pub struct CanIArgs {
 const WHO_CAN_EXAMPLES: &str = "\
 Examples:
   etcdtool auth who-can write shop/cart
-  etcdtool auth who-can read shop/ --prefix -o json | jq -r '.users[].user'
+  etcdtool auth who-can read shop/ --prefix
+  etcdtool auth who-can read shop/ --prefix -o jsonl | jq 'select(.all_keys)'
 
-Needs the root role. Users with access to only part of a range are listed in a warning.";
+Needs the root role. For a range, the list also has the users with access to only some of its keys.
+In JSON, their all_keys is false, and -o json lists them in partial_users instead of users.";
 
 /// List the users who may read or write a key
 #[derive(Args, Clone, Debug)]
@@ -145,8 +147,10 @@ pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOut
     };
     for (user, held) in users {
         match grants.coverage(&held, args.question.needs(), &range) {
-            (Coverage::All, roles) => found.users.push(UserAccess { user, roles }),
-            (Coverage::Part, roles) => found.partial_users.push(UserAccess { user, roles }),
+            (Coverage::All, roles) => found.users.push(UserAccess { user, roles, all_keys: true }),
+            (Coverage::Part, roles) => {
+                found.partial_users.push(UserAccess { user, roles, all_keys: false })
+            }
             (Coverage::Nothing, _) => {}
         }
     }

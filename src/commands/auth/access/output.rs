@@ -45,7 +45,7 @@ impl Output for CanIOutput {
     }
 }
 
-/// The output of `auth who-can`. With jsonl each of `users` is a line.
+/// The output of `auth who-can`. With jsonl each user of both lists is a line.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct WhoCanOutput {
     /// Whether authentication is enabled. If not, every client has access.
@@ -63,21 +63,36 @@ pub(super) struct UserAccess {
     pub(super) user: String,
     /// The roles that grant the access.
     pub(super) roles: Vec<String>,
+    /// Whether the user has access to all keys of the range, and not only to some.
+    pub(super) all_keys: bool,
+}
+
+impl WhoCanOutput {
+    fn all_users(&self) -> impl Iterator<Item = &UserAccess> {
+        self.users.iter().chain(&self.partial_users)
+    }
 }
 
 impl Output for WhoCanOutput {
     const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        self.users.iter().try_for_each(|it| writeln!(out, "{}", it.user))
+        self.all_users().try_for_each(|it| writeln!(out, "{}", it.user))
     }
 
     fn table(&self) -> Table {
-        table!(&self.users, |it| { "USER" => &it.user, "GRANTED BY" => it.roles.join(", ") })
-            .if_empty("no user has this access")
+        if self.partial_users.is_empty() {
+            return table!(&self.users, |it| { "USER" => &it.user, "GRANTED BY" => it.roles.join(", ") })
+                .if_empty("no user has this access");
+        }
+        table!(self.all_users(), |it| {
+            "USER" => &it.user,
+            "KEYS" => if it.all_keys { "all" } else { "some" },
+            "GRANTED BY" => it.roles.join(", "),
+        })
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
-        out.all(&self.users)
+        out.all(self.all_users())
     }
 }

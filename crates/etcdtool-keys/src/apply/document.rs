@@ -88,9 +88,11 @@ impl Document {
 
     /// Refuses a document that SOPS has not decrypted, whose ciphertext would replace the secrets.
     pub(super) fn encryption_refusal(&self) -> Option<Refusal> {
-        let is_encrypted =
-            self.records.iter().any(|it| it.value.starts_with(SOPS_VALUE.as_bytes()))
-                || self.json.as_ref().is_some_and(|(_, json)| json.has_text(SOPS_VALUE));
+        // SOPS wraps a .properties file in JSON, whose quotes then become part of the values.
+        let is_ciphertext =
+            |record: &Record| record.value.trim_prefix(b"\"").starts_with(SOPS_VALUE.as_bytes());
+        let is_encrypted = self.records.iter().any(is_ciphertext)
+            || self.json.as_ref().is_some_and(|(_, json)| json.has_text(SOPS_VALUE));
         is_encrypted.then(|| {
             Refusal::new(
                 format!("{} is still encrypted by SOPS", self.name),

@@ -53,3 +53,16 @@ fn document_that_sops_has_not_decrypted_is_refused() {
     }
     checkout.run("apply config --prefix sops/").expect(0);
 }
+
+#[test]
+fn properties_file_that_sops_has_wrapped_in_json_is_refused() {
+    put(SERVERS.newest(), "wrapped/db/password", "real");
+    let checkout = checkout(&[
+        ("config/db.properties", "{\n\t\"data\": \"ENC[AES256_GCM,data:59iH,type:str]\"\n}\n"),
+        ("plain/db.properties", "# was \"ENC[AES256_GCM,data:59iH,type:str]\"\npassword=real\n"),
+    ]);
+    let flags = "--prefix wrapped/ --documents expand --prune";
+    assert_refused(&checkout, &format!("config {flags}"), 5, &["config/db.properties", "SOPS"]);
+    checkout.run(&format!("apply plain {flags}")).expect(0);
+    assert_eq!(state("wrapped/"), "db/password real");
+}

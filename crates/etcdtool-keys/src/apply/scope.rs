@@ -60,16 +60,16 @@ impl Scope {
         self.excluded.iter().map(|excluded| excluded.trim_prefix(self.prefix.as_slice()))
     }
 
-    /// Checks the name of a key that `flag`, such as `--set`, gives a value.
-    pub fn check_name(&self, flag: &str, name: &[u8]) -> Result<()> {
-        let shown = printable(name);
+    /// Checks the name of a single key that a flag sets. Errors show `subject` instead of the name,
+    /// which can be a misplaced secret.
+    pub fn check_name(&self, subject: &str, name: &[u8]) -> Result<()> {
         if !self.prefix.is_empty() && name.starts_with(&self.prefix) || name.starts_with(b"/") {
-            let message = format!("{flag} '{shown}' begins with the prefix or with a slash");
+            let message = format!("{subject} begins with the prefix or with a slash");
             return Err(Error::usage(message).hint("write only the part of the key after --prefix"));
         }
         if self.excludes(name) {
-            let error = Error::usage(format!("{flag} '{shown}' is excluded"));
-            return Err(error.hint(format!("remove either {flag} or --exclude")));
+            let error = Error::usage(format!("{subject} is excluded"));
+            return Err(error.hint("remove either that flag or --exclude"));
         }
         Ok(())
     }

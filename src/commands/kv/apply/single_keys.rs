@@ -1,7 +1,7 @@
 //! `--set`, `--set-env` and `--set-file`, which set single keys after all sources.
 //!
-//! No message shows the word after `=`. It is the secret itself after a slip such as
-//! `--set-env password=$PASSWORD`.
+//! No error shows any part of an argument of `--set-env` or `--set-file`. After a slip such as
+//! `--set-env password=$PASSWORD` or `--set-env "$TOKEN"`, either side of `=` can be the secret.
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -54,6 +54,14 @@ impl Flag {
         }
     }
 
+    /// Refers to a use of the flag by its position, as in "the second --set-env".
+    fn use_at(self, index: usize) -> String {
+        match ["first", "second", "third", "fourth", "fifth"].get(index) {
+            Some(ordinal) => format!("the {ordinal} {}", self.name()),
+            None => format!("{} number {}", self.name(), index + 1),
+        }
+    }
+
     fn form(self) -> &'static str {
         match self {
             Self::Value => "NAME=VALUE, such as image/tag=v2",
@@ -65,6 +73,8 @@ impl Flag {
 
 /// One use of a flag.
 struct Assignment {
+    /// How errors refer to this use.
+    subject: String,
     flag: Flag,
     name: Vec<u8>,
     /// The value, the variable's name or the path.
@@ -72,18 +82,21 @@ struct Assignment {
 }
 
 impl SingleKeys {
-    fn words(&self) -> impl Iterator<Item = (Flag, &OsString)> {
+    /// Each use of a flag, with its position among the uses of that flag.
+    fn words(&self) -> impl Iterator<Item = (Flag, usize, &OsString)> {
         let flags = [
             (Flag::Value, &self.set),
             (Flag::Variable, &self.set_env),
             (Flag::File, &self.set_file),
         ];
-        flags.into_iter().flat_map(|(flag, words)| words.iter().map(move |word| (flag, word)))
+        flags.into_iter().flat_map(|(flag, words)| {
+            words.iter().enumerate().map(move |(index, word)| (flag, index, word))
+        })
     }
 
     /// One of the flags, if any is given.
     pub(super) fn given_flag(&self) -> Option<&'static str> {
-        self.words().next().map(|(flag, _)| flag.name())
+        self.words().next().map(|(flag, ..)| flag.name())
     }
 
     /// The keys whose values `--values` must not show.
@@ -94,15 +107,19 @@ impl SingleKeys {
 
     fn parse(&self, scope: &Scope) -> Result<Vec<Assignment>> {
         let mut assignments: Vec<Assignment> = Vec::new();
-        for (flag, word) in self.words() {
+        for (flag, index, word) in self.words() {
             let word = bytes_of(word);
             let mut parts = word.splitn(2, |byte| *byte == b'=');
             let (Some(name @ [_, ..]), Some(word)) = (parts.next(), parts.next()) else {
-                return Err(Error::usage(format!("{} needs {}", flag.name(), flag.form())));
+                return Err(Error::usage(format!("{} needs {}", flag.use_at(index), flag.form())));
             };
-            scope.check_name(flag.name(), name)?;
+            let subject = match flag {
+                Flag::Value => format!("--set '{}'", printable(name)),
+                Flag::Variable | Flag::File => flag.use_at(index),
+            };
+            scope.check_name(&subject, name)?;
 
-            let assignment = Assignment { flag, name: name.to_vec(), word: word.to_vec() };
+            let assignment = Assignment { subject, flag, name: name.to_vec(), word: word.to_vec() };
             if word.is_empty() {
                 let error = assignment.error("has an empty value");
                 return Err(error.hint("check whether a variable is unset"));
@@ -110,7 +127,8 @@ impl SingleKeys {
             if flag != Flag::Value
                 && let Some(earlier) = assignments.iter().find(|it| it.name == name)
             {
-                let error = assignment.error(&format!("is already set by {}", earlier.flag.name()));
+                let error =
+                    assignment.error(&format!("sets the same key as {}", earlier.flag.name()));
                 return Err(error.hint("set each secret only once"));
             }
             assignments.push(assignment);
@@ -134,12 +152,8 @@ pub(super) fn read(args: &ApplyArgs, scope: &Scope, cx: &Context) -> Result<Vec<
 }
 
 impl Assignment {
-    fn subject(&self) -> String {
-        format!("{} '{}'", self.flag.name(), printable(&self.name))
-    }
-
     fn error(&self, problem: &str) -> Error {
-        Error::usage(format!("{} {problem}", self.subject()))
+        Error::usage(format!("{} {problem}", self.subject))
     }
 
     fn read_variable(&self, cx: &Context) -> Result<Vec<u8>> {
@@ -162,7 +176,7 @@ impl Assignment {
             return Err(self.error(&format!("names a file that is larger than {limit}")));
         }
         if let Some(flaw) = WrongContent::of(&content) {
-            let refusal = flaw.refusal(&format!("the file of {}", self.subject()));
+            let refusal = flaw.refusal(&format!("the file of {}", self.subject));
             refusal.unless_forced(args.force, cx.reporter())?;
         }
 

@@ -44,6 +44,19 @@ fn secret_comes_from_a_variable_or_a_pipe_and_is_never_shown() {
 }
 
 #[test]
+fn error_names_the_use_of_the_flag_instead_of_its_argument() {
+    let checkout = checkout(&[("config/port", "8080")]);
+    for (flag, good) in [("--set-env", "a=PATH"), ("--set-file", "a=config/port")] {
+        for token in ["aHVudGVy=", "aHVudGVy==", "/aHVudGVy=", "aHVudGVy"] {
+            let line = format!("apply config --prefix token/ {flag} {good} {flag} {token}");
+            let refused = checkout.run(&line).expect(2);
+            assert!(refused.stderr_text().contains(&format!("the second {flag}")), "{refused}");
+            assert!(!refused.stderr_text().contains("aHVudGVy"), "{refused}");
+        }
+    }
+}
+
+#[test]
 fn document_that_sops_has_not_decrypted_is_refused() {
     let text = "db:\n  password: ENC[AES256_GCM,data:59iH,iv:Cl5G,tag:QQWF,type:str]\n";
     let checkout = checkout(&[("config/cart.yaml", text)]);

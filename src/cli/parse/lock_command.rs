@@ -14,11 +14,11 @@ use super::parse;
 use super::placement::command_first;
 use crate::cli::{Command, Parsed};
 use crate::commands::shared::line::like_cobra;
-use crate::settings::table::{Setting, setting_named, settings};
+use crate::settings::table::{Setting, setting_named};
 
 /// Checks the command line `words`, which was parsed as `command`. A flag that `lock` takes from
-/// behind COMMAND is a usage error. If etcdctl takes that flag there too, or in the drop-in, it
-/// only causes the returned warning.
+/// behind COMMAND is a usage error. The drop-in takes the flag as etcdctl does, and only returns
+/// a warning.
 pub(in crate::cli) fn check(
     command: &Command,
     words: &[OsString],
@@ -36,28 +36,14 @@ pub(in crate::cli) fn check(
         "put lock's own flags before the command; to pass flags to the command, write {}",
         line.with_separator()
     );
-    let own = quoted(line.taken_flags.iter().filter(|flag| !is_taken_by_etcdctl(flag)));
-    if mode.is_native() && !own.is_empty() {
+    let flags = Vec::from_iter(line.taken_flags.iter().map(|flag| format!("'{flag}'"))).join(", ");
+    if mode.is_native() {
         let message = format!(
-            "'{program}' was not run: {own} after it could be meant for lock or for the command"
+            "'{program}' was not run: {flags} after it could be meant for lock or for the command"
         );
         return Err(Error::usage(message).hint(advice));
     }
-    let taken = quoted(line.taken_flags.iter());
-    Ok(Some(format!("{taken} went to lock, not to '{program}': {advice}")))
-}
-
-fn quoted<'a>(flags: impl Iterator<Item = &'a String>) -> String {
-    flags.map(|flag| format!("'{flag}'")).collect::<Vec<_>>().join(", ")
-}
-
-/// Whether etcdctl's `lock` also reads this flag behind COMMAND, so that its users write it there.
-fn is_taken_by_etcdctl(flag: &str) -> bool {
-    let is_named = |setting: &Setting| {
-        flag.strip_prefix("--") == Some(setting.name)
-            || setting.short().is_some_and(|letter| flag == format!("-{letter}"))
-    };
-    ["--", "--ttl"].contains(&flag) || settings().any(|it| it.sources.etcdctl && is_named(it))
+    Ok(Some(format!("{flags} went to lock, not to '{program}': {advice}")))
 }
 
 /// The warning for a line that shows the help of `lock` instead of running COMMAND, as
@@ -254,25 +240,12 @@ mod tests {
     }
 
     #[test]
-    fn flag_that_etcdctl_does_not_have_is_a_usage_error() {
+    fn flag_after_the_command_is_a_usage_error_and_a_warning_in_the_drop_in() {
         #[rustfmt::skip]
         let cases = [
             ("lock a ./job --context staging apply", "'--context'", "lock a -- ./job"),
             ("--retries 1 lock --ttl 5 a job -y --wait=0", "'-y', '--wait'", "--retries 1 lock --ttl 5 a -- job"),
-            ("lock a job --ttl 5 -o json", "'-o'", "lock a -- job"),
-        ];
-        for (line, flags, meant) in cases {
-            let text = text_of(&checked(line, Mode::Native).unwrap_err());
-            assert!(text.contains(&format!(": {flags} after")), "{text}");
-            assert!(text.contains(&format!("`etcdtool {meant} <…>`")), "{text}");
-        }
-        assert!(checked("lock a job -o json", Mode::Etcdctl).unwrap().is_some());
-    }
-
-    #[test]
-    fn warning_names_the_flags_and_the_line_that_passes_them_on() {
-        #[rustfmt::skip]
-        let cases = [
+            ("lock a job --ttl 5 -o json", "'--ttl', '-o'", "lock a -- job"),
             ("lock a job -w json --debug", "'-w', '--debug'", "lock a -- job"),
             ("lock a job --ttl 5 -- -x", "'--ttl'", "lock a -- job"),
             ("lock a job --ttl 5 -- shop", "'--ttl'", "lock a -- job"),
@@ -280,10 +253,12 @@ mod tests {
             ("lock a kubectl exec pod -- ls", "'--'", "lock a -- kubectl"),
         ];
         for (line, flags, meant) in cases {
-            let warning = warning_for(line).unwrap();
-            assert!(warning.starts_with(&format!("{flags} ")), "{warning}");
-            assert!(warning.contains(&format!("`etcdtool {meant} <…>`")), "{warning}");
+            let text = text_of(&checked(line, Mode::Native).unwrap_err());
+            assert!(text.contains(&format!(": {flags} after")), "{text}");
+            assert!(text.contains(&format!("`etcdtool {meant} <…>`")), "{text}");
         }
+        let warning = checked("lock a job --ttl 5 --debug", Mode::Etcdctl).unwrap().unwrap();
+        assert!(warning.starts_with("'--ttl', '--debug' went to lock"), "{warning}");
     }
 
     #[test]

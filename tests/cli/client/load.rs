@@ -23,7 +23,7 @@ enum State {
 const GET: &str = "get k";
 const PUT: &str = "put k v";
 const WATCH: &str = "watch k --timeout 5s";
-const LOCK: &str = "lock job true --ttl 10m";
+const LOCK: &str = "lock job --ttl 10m -- true";
 const ENDPOINT_HEALTH: &str = "endpoint health";
 const HEALTH: &str = "health --sample 1s";
 

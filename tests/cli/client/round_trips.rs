@@ -47,7 +47,7 @@ fn lock_reuses_a_connection_of_its_check_for_one_cluster() {
         let timeouts = "--dial-timeout 1m --command-timeout 1m";
         let log_ins = successful_calls(&server, "Authenticate");
 
-        let line = format!("lock job true --ttl 10m {timeouts} --endpoints {endpoints}");
+        let line = format!("lock job --ttl 10m {timeouts} --endpoints {endpoints} -- true");
         run(&server, &line).expect(0);
         assert_eq!(links.each_ref().map(Link::connections), [1, 1, 1], "{flags:?}");
         assert_eq!(successful_calls(&server, "Authenticate") - log_ins, flags.len() as u64);
@@ -58,7 +58,7 @@ fn lock_reuses_a_connection_of_its_check_for_one_cluster() {
 fn lock_tries_a_wrong_password_once() {
     let server = Cluster::start(&newest(), 1, &["--auth"]);
     let link = Link::new(&server.endpoints[0], Duration::ZERO, None);
-    let line = format!("lock job true --endpoints {},{}", server.endpoints[0], link.address());
+    let line = format!("lock job --endpoints {},{} -- true", server.endpoints[0], link.address());
     tool(&server, words(&line))
         .env("ETCDTOOL_PASSWORD", "wrong")
         .env("ETCDCTL_PASSWORD", "wrong")

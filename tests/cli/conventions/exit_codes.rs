@@ -235,7 +235,7 @@ fn error_names_each_silent_endpoint() {
     });
     let list = endpoints.each_ref().map(|(_, endpoint)| endpoint.as_str());
     for line in [
-        "lock three true",
+        "lock three",
         "elect three me",
         "elect three --listen",
         "lease keep-alive 3",

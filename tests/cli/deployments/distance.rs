@@ -171,7 +171,7 @@ fn lock_refuses_endpoints_of_two_distant_clusters() {
     // The first response takes three round trips, which is more than a near endpoint gets.
     let link = |cluster: &Cluster| Link::new(&cluster.endpoints[0], Duration::from_secs(1), None);
     let endpoints = clusters.each_ref().map(|it| link(it).address()).join(",");
-    let line = format!("lock job true --dial-timeout 10s --endpoints {endpoints}");
+    let line = format!("lock job --dial-timeout 10s --endpoints {endpoints} -- true");
     let refused = run(&clusters[0], &line).expect(2);
     assert!(refused.stderr_text().contains("different clusters"), "{refused}");
 }

@@ -30,25 +30,21 @@ fn name_like_a_subcommand_warns_in_a_script() {
 }
 
 #[test]
-fn flag_after_the_command_is_reported_before_the_command_runs() {
-    let server = SERVERS.newest();
-    let line = |flag| ["lock", "flags", "bash", "/dev/fd/9", flag, "apply"];
+fn drop_in_reports_a_flag_after_the_command_before_the_command_runs() {
+    let program = drop_in(SERVERS.newest(), ["lock", "flags", "bash", "/dev/fd/9", "-q", "apply"]);
     // The job writes to stderr, so that the order shows.
     let with_job = ["bash", "-c", r#""$@" 9<<< 'echo "got $*" >&2'"#, "bash"];
-    for (program, flag) in
-        [(tool(server, line("--hex")), "--hex"), (drop_in(server, line("-q")), "-q")]
-    {
-        let done = program.started_by(&with_job).run().expect(0);
-        let stderr = done.stderr_text();
-        assert!(stderr.starts_with(&format!("warning: '{flag}' went to lock")), "{done}");
-        assert!(stderr.contains(" lock flags -- bash <…>`"), "{done}");
-        assert!(stderr.ends_with("\ngot apply\n"), "{done}");
-    }
+    let done = program.started_by(&with_job).run().expect(0);
+    let stderr = done.stderr_text();
+    assert!(stderr.starts_with("warning: '-q' went to lock"), "{done}");
+    assert!(stderr.contains(" lock flags -- bash <…>`"), "{done}");
+    assert!(stderr.ends_with("\ngot apply\n"), "{done}");
 }
 
 #[test]
-fn command_is_not_run_without_a_flag_that_etcdctl_would_refuse() {
-    for flags in ["-q", "--wait 0", "--context ''", "--ttl 5 --yes"] {
+fn command_is_not_run_if_a_flag_follows_it() {
+    let endpoints = format!("--endpoints {}", SERVERS.newest().endpoint_list());
+    for flags in ["-q", "--wait 0", "--context ''", "--ttl 5", "--hex", &endpoints] {
         let refused = run(SERVERS.newest(), &format!("lock flags echo ran {flags}")).expect(2);
         assert_eq!(refused.stdout_text(), "");
         assert!(refused.stderr_text().contains(" lock flags -- echo <…>`"), "{refused}");

@@ -25,7 +25,7 @@ fn locks_and_elections_refuse_endpoints_of_two_clusters() {
     let clusters = [ONE.newest(), OTHER.newest()];
     let endpoints = both(clusters);
     for line in [
-        "lock two/l true",
+        "lock two/l",
         "lock two/l --detach --ttl 1m",
         "lock --renew two/l/5c4e",
         "lock --release two/l/5c4e",
@@ -59,7 +59,7 @@ fn two_clusters_with_authentication_are_refused() {
             }
         }
         let endpoints = both(clusters.each_ref());
-        let line = format!("lock l true --user root:secret --endpoints {endpoints}");
+        let line = format!("lock l --user root:secret --endpoints {endpoints} -- true");
         let refused = run(&clusters[0], &line).expect(2);
         assert!(refused.stderr_text().contains(DIFFERENT), "{refused}");
     }

@@ -1,12 +1,15 @@
 //! Keeps the command of a lock from sending another cluster's password to the lock's cluster.
 //!
-//! That command inherits the address in the lock's flags, but never a password from the command
-//! line. It would fall back to the login in the variables, even if they describe another cluster.
+//! If the variables name another address than the inherited one, the inner call ignores each
+//! password or token in them, unless the outer command has logged in with it, or the job has changed
+//! it.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::prompt;
 use etcdtool_client::{Identity, Secret};
 use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
@@ -14,8 +17,9 @@ use sha2::{Digest, Sha256};
 
 use super::cluster_address::ClusterAddress;
 use super::contexts::address_of;
+use super::identity::can_read_again;
 use super::options::GlobalOptions;
-use super::table::{CERT, PASSWORDS, Setting, USER, WHO};
+use super::table::{CERT, Kind, PASSWORD, PASSWORDS, Setting, USER, WHO};
 use super::{Contexts, Rank, Settings};
 
 /// The variables with another cluster's login, each with a checksum of its value. The checksum
@@ -24,32 +28,32 @@ use super::{Contexts, Rank, Settings};
 pub(super) struct ForeignLogin(BTreeMap<String, u16>);
 
 impl ForeignLogin {
-    /// Finds the login in the variables, if they name another cluster than the flags of the `outer`
-    /// etcdtool, which has not used that login. `inherited` are the flags that its command gets.
+    /// Finds the login in the variables, if they name another address than the flags that the command
+    /// of the `outer` etcdtool has `inherited`.
     pub(super) fn find(
         outer: &Settings,
         inherited: &GlobalOptions,
         environment: &Environment,
     ) -> Self {
         let variables = variables_of(login_settings(), environment);
-        let may_differ = login_settings().any(|it| outer.given.settings.get(it).is_some())
-            || !outer.given.foreign_variables.is_empty();
-        if variables.is_empty() || !may_differ || !names_other_cluster(inherited, environment) {
+        if variables.is_empty() || !names_other_cluster(inherited, environment) {
             return Self::default();
         }
 
         let own = outer.connection.identity.as_ref();
-        let inner = Settings::resolve(inherited, environment, outer.mode);
-        if inner.is_ok_and(|inner| is_same_login(own, inner.connection.identity.as_ref())) {
-            return Self::default();
+        let mut foreign = variables.clone();
+        foreign.retain(|(name, value)| !is_part_of(own, name, value));
+        // The outer user may have the same name, but that is no use without its password.
+        let has_login_on_line =
+            [USER, PASSWORD].iter().any(|it| outer.given.settings.get(it).is_some());
+        if !foreign.is_empty() || has_login_on_line {
+            foreign.extend(variables.into_iter().filter(|(name, value)| is_bare_user(name, value)));
         }
-        Self(
-            variables.into_iter().map(|(name, value)| (name.to_owned(), checksum(value))).collect(),
-        )
+        Self(foreign.into_iter().map(|(name, value)| (name.to_owned(), checksum(value))).collect())
     }
 
-    /// The variables that still have the foreign value. A bare user name is not ignored if the
-    /// command has a password of its own, in `options` or in a variable.
+    /// The variables that still have the foreign value. A bare user name is not ignored if a
+    /// password remains for it, so `options` must already have the inherited flags.
     pub(super) fn variables_to_ignore(
         &self,
         options: &GlobalOptions,
@@ -57,15 +61,45 @@ impl ForeignLogin {
     ) -> Vec<String> {
         let is_foreign = |(name, value): &(&str, &str)| self.0.get(*name) == Some(&checksum(value));
         let passwords = variables_of(PASSWORDS.iter().copied(), environment);
-        let has_own_password = PASSWORDS.iter().any(|it| options.settings.get(it).is_some())
+        let has_password = PASSWORDS.iter().any(|it| options.settings.get(it).is_some())
             || !passwords.iter().all(is_foreign);
 
         let mut ignored = variables_of(login_settings(), environment);
         ignored.retain(is_foreign);
-        if has_own_password {
-            ignored.retain(|(name, value)| !USER.variable().has_name(name) || value.contains(':'));
+        if has_password {
+            ignored.retain(|(name, value)| !is_bare_user(name, value));
         }
         ignored.into_iter().map(|(name, _)| name.to_owned()).collect()
+    }
+}
+
+fn is_bare_user(name: &str, value: &str) -> bool {
+    USER.variable().has_name(name) && !value.contains(':')
+}
+
+/// Whether the login has the user name, the password or the token that this variable provides.
+fn is_part_of(login: Option<&Identity>, name: &str, value: &str) -> bool {
+    let (user, secret) = match login {
+        Some(Identity::User { name, password }) => (Some(name.as_str()), password.known()),
+        Some(Identity::Token(token)) => (None, Some(token)),
+        None => return false,
+    };
+    let is_secret = |text: &str| secret.is_some_and(|it| it.read().expose_secret() == text);
+
+    match login_settings().find(|setting| setting.variable().has_name(name)) {
+        Some(setting) if setting == USER => {
+            user == Some(value) || value.split_once(':').is_some_and(|(_, text)| is_secret(text))
+        }
+        Some(Setting { kind: Kind::Path, .. }) => {
+            let path = Path::new(value);
+            // Reading a pipe could block, or take the job's input.
+            secret.and_then(Secret::file) == Some(path)
+                || can_read_again(path)
+                    && prompt::first_line_of(path).is_ok_and(|line| is_secret(line.expose_secret()))
+        }
+        // A password on standard input is not in the variables.
+        Some(Setting { kind: Kind::Switch, .. }) => true,
+        _ => is_secret(value),
     }
 }
 
@@ -96,24 +130,6 @@ fn names_other_cluster(flags: &GlobalOptions, environment: &Environment) -> bool
         named.push(address_of(&chosen.context));
     }
     named.iter().any(|address| !address.is_empty() && !address.is_same_cluster(&of_flags))
-}
-
-fn is_same_login(one: Option<&Identity>, other: Option<&Identity>) -> bool {
-    let (one_name, one_secret) = parts_of(one);
-    let (other_name, other_secret) = parts_of(other);
-    let secrets = [one_secret, other_secret].map(|it| it.map(Secret::read));
-    let [one_secret, other_secret] =
-        secrets.each_ref().map(|it| Some(it.as_ref()?.expose_secret()));
-    one_name == other_name && one_secret == other_secret
-}
-
-/// The user's name, and the password or the token if it is known without a prompt or a program.
-fn parts_of(identity: Option<&Identity>) -> (Option<&str>, Option<&Secret>) {
-    match identity {
-        Some(Identity::User { name, password }) => (Some(name), password.known()),
-        Some(Identity::Token(token)) => (None, Some(token)),
-        None => (None, None),
-    }
 }
 
 fn checksum(value: &str) -> u16 {

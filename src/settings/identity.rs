@@ -137,6 +137,13 @@ fn token(values: &Values, setting: &Setting) -> Result<Secret> {
     }
 }
 
+/// Whether another process would read the same content from this path.
+pub(super) fn can_read_again(path: &Path) -> bool {
+    let is_descriptor =
+        ["/dev/stdin", "/dev/fd", "/proc/self"].iter().any(|it| path.starts_with(it));
+    !is_descriptor && path.is_file()
+}
+
 fn fixed(text: &str) -> Secret {
     SecretString::from(text).into()
 }

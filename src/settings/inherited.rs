@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::config::ConfigFile;
 use super::contexts::address_of;
 use super::foreign_login::ForeignLogin;
+use super::identity::can_read_again;
 use super::options::GlobalOptions;
 use super::table::{
     self, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CERT, CLUSTER, CONFIG, CONTEXT, KEY,
@@ -117,8 +118,6 @@ impl GlobalOptions {
             return Ok(());
         }
 
-        self.foreign_variables = outer.foreign_login.variables_to_ignore(self, environment);
-
         let is_own = |setting: &&Setting| self.has_own(setting, &outer, environment);
         let has_own_login = WHO.iter().any(is_own);
         let mut replaced = Vec::new();
@@ -150,6 +149,7 @@ impl GlobalOptions {
             self.settings.set(CONFIG, file);
         }
 
+        self.foreign_variables = outer.foreign_login.variables_to_ignore(self, environment);
         self.prefers_variables_for_login = [USER, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE]
             .iter()
             .any(|it| outer.is_newly_set(it, environment));
@@ -225,13 +225,6 @@ fn has_current_address(path: &Path) -> bool {
     };
     let current = file.config.current.as_ref().and_then(|(name, _)| file.context(name).ok());
     current.is_some_and(|context| !address_of(context).is_empty())
-}
-
-/// Whether another process would read the same content from this path.
-fn can_read_again(path: &Path) -> bool {
-    let is_descriptor =
-        ["/dev/stdin", "/dev/fd", "/proc/self"].iter().any(|it| path.starts_with(it));
-    !is_descriptor && path.is_file()
 }
 
 fn absolute_path(path: &Path) -> String {

@@ -69,7 +69,7 @@ pub(super) fn foreign_to_lock(options: &GlobalOptions) -> Option<ForeignVariable
         return None;
     }
     let note = format!(
-        "the login in {} is ignored, because the variables point to a different cluster than the one that this command has inherited: give it a login of its own, or give the outer etcdtool its password with --password-file",
+        "the login in {} is ignored, because the variables name another address than the one that this command has inherited: pass --user and --password-file to this command",
         joined_with_and(&names)
     );
     Some(ForeignVariables { names, note, conflict: None })

@@ -186,6 +186,39 @@ fn login_of_the_variables_cluster_is_not_sent_to_the_inherited_one() {
 }
 
 #[test]
+fn inner_user_does_not_get_the_password_of_another_address() {
+    let staging = Cluster::start(&newest(), 1, &["--etcd-arg=--bcrypt-cost=4"]);
+    let home = home("inner-user", SERVERS.newest(), &staging);
+    for line in
+        ["user add root:of-staging --role root", "user add app:of-prod --role root", "auth enable"]
+    {
+        home.run(&format!("{line} --context staging")).run().expect(0);
+    }
+    fs::write(home.0.join("password"), "of-staging").unwrap();
+    let in_prod = |line: &str, script: &str| {
+        let line = format!("{line} --endpoints {} --", staging.endpoint_list());
+        let program = under(&home, &line, script).without_terminal();
+        program
+            .env("ETCDTOOL_ENDPOINTS", SERVERS.newest().endpoint_list())
+            .env("ETCDTOOL_USER", "root")
+    };
+
+    for line in ["lock job", "put job up --ttl 10 --keep-alive"] {
+        let line = format!("{line} --password-file password");
+        let run = |script| in_prod(&line, script).env("ETCDTOOL_PASSWORD", "of-prod").run();
+        let refused = run(r#""$0" put k v --user app"#).expect(2);
+        assert!(refused.stderr_text().contains("another address"), "{refused}");
+        run(r#""$0" put k v && "$0" lock inner -- "$0" put k v"#).expect(0);
+    }
+
+    // Without a password, the name alone would only lead to a prompt.
+    in_prod("lock job --user root:of-staging", r#""$0" put k v"#).run().expect(7);
+    let job = in_prod("lock job --password of-staging", "cat").stdin("input");
+    let done = job.env("ETCDTOOL_PASSWORD_FILE", "/dev/stdin").run().expect(0);
+    assert_eq!(done.stdout_text(), "input");
+}
+
+#[test]
 fn other_config_file_with_a_current_cluster_is_not_overridden() {
     let (prod, staging) = (SERVERS.newest(), STAGING.newest());
     let home = home("file", prod, staging);

@@ -226,7 +226,7 @@ impl Login {
         let answer = self.try_password(name, &current, session, deadline).await;
         let accepted = self.lock().accepted.clone();
         let accepted = match accepted {
-            Some(accepted) if password.has_file() && is_refused(&answer) => accepted,
+            Some(accepted) if password.file().is_some() && is_refused(&answer) => accepted,
             _ => return answer,
         };
         if accepted.expose_secret() != current.expose_secret() {

@@ -1,6 +1,6 @@
 //! A password, a token or a passphrase, whose file may be renewed while a command runs.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use secrecy::{ExposeSecret, SecretString};
@@ -34,8 +34,9 @@ impl Secret {
         latest.clone()
     }
 
-    pub(crate) fn has_file(&self) -> bool {
-        self.file.is_some()
+    /// The file that the secret was read from.
+    pub fn file(&self) -> Option<&Path> {
+        self.file.as_deref()
     }
 
     /// Whether the secret in the file has changed since the start.

@@ -3,6 +3,7 @@
 
 use etcd_client::{ClusterClient, MemberAddOptions};
 use etcdtool_client::Error;
+use etcdtool_cluster::joining_member::names_and_urls;
 use etcdtool_cluster::peer_urls;
 
 use super::{Failure, Result};
@@ -21,7 +22,9 @@ pub async fn add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result 
     let add = async {
         let added = client(cx).await?.member_add(urls, options).await;
         let response = added.map_err(Error::from)?.0;
-        let output = MemberAddOutput::new(&args.name, &args.peer_urls, response);
+        let output = MemberAddOutput::with_list(&args.name, &args.peer_urls, response, |all, _| {
+            names_and_urls(all)
+        });
         Ok::<_, Failure>(output)
     };
     printer.run(add).await

@@ -91,13 +91,31 @@ impl EnvironmentFile {
 
 /// The value of --initial-cluster for a new member with this name and these peer URLs.
 pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> String {
-    others
-        .iter()
-        .map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()))
-        .chain([(name, urls)])
-        .flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")))
-        .collect::<Vec<_>>()
-        .join(",")
+    let new = PbMember { name: name.to_owned(), peer_ur_ls: urls.to_vec(), ..PbMember::default() };
+    list_for_joining(&[others, &[new]].concat(), 0)
+}
+
+/// The value of --initial-cluster for the one of `members` that has the ID `joining`.
+///
+/// etcd merges entries with the same name, and then refuses to join because a member is missing.
+/// It reads only the joining member's own name, so other repeated names are replaced by IDs.
+pub fn list_for_joining(members: &[PbMember], joining: u64) -> String {
+    let mut distinct = members.to_vec();
+    for member in distinct.iter_mut().filter(|it| it.id != joining) {
+        if members.iter().filter(|it| it.name == member.name).count() > 1 {
+            member.name = format!("{:x}", member.id);
+        }
+    }
+    names_and_urls(&distinct)
+}
+
+/// The members in the form of --initial-cluster, with their names as they are.
+pub fn names_and_urls(members: &[PbMember]) -> String {
+    let mut pairs = Vec::new();
+    for member in members {
+        pairs.extend(member.peer_ur_ls.iter().map(|url| format!("{}={url}", member.name)));
+    }
+    pairs.join(",")
 }
 
 impl JoiningMember {
@@ -223,6 +241,19 @@ mod tests {
         };
         assert_eq!(file.member, expected);
         assert!(file.is_for(0xc1, [].iter()) && !file.is_for(0xc2, [].iter()));
+    }
+
+    #[test]
+    fn repeated_names_become_ids_except_for_the_joining_member() {
+        let member = |id, name: &str| PbMember {
+            id,
+            name: name.to_owned(),
+            peer_ur_ls: vec![format!("u{id}")],
+            ..PbMember::default()
+        };
+        let others = [member(1, "twin"), member(2, "twin"), member(3, "new"), member(4, "m4")];
+        let list = initial_cluster(&others, "new", &["a".to_owned(), "b".to_owned()]);
+        assert_eq!(list, "1=u1,2=u2,3=u3,m4=u4,new=a,new=b");
     }
 
     #[test]

@@ -17,7 +17,7 @@ use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::{Error, Result};
 
 use crate::member_files::{MemberFiles, State};
-use crate::{naming, peer_urls};
+use crate::{Id, naming, peer_urls};
 
 pub struct Facts<'a> {
     pub name: &'a str,
@@ -100,8 +100,18 @@ impl Facts<'_> {
             ([_], Some(_)) | ([_, _, ..], _) => {
                 let name = printable(self.name.as_bytes());
                 let message = format!("the cluster has several members for {name}");
-                Err(Error::blocked(message)
-                    .hint("remove the old members with 'member remove' first"))
+                // The others may be running, so advise nothing that removes them all.
+                let hint = match self.member_at_urls() {
+                    Some(own) if Some(own) != new => message!(
+                        "to replace the one at these peer URLs, run `{}` without --data-dir",
+                        Suggestion::on_cluster("member replace").arg(Id(own.id))
+                    ),
+                    _ => message!(
+                        "`{}` shows their IDs and which of them respond: remove or replace only the dead one, by its ID",
+                        Suggestion::on_cluster("member list --detail")
+                    ),
+                };
+                Err(Error::blocked(message).hint(hint))
             }
         }
     }

@@ -136,6 +136,13 @@ fn no_member_is_removed_if_the_name_or_the_peer_urls_are_ambiguous() {
 }
 
 #[test]
+fn hint_for_a_shared_name_has_the_id_of_the_member_at_the_peer_urls() {
+    let members = [voter(1, "m3", "a"), voter(2, "m3", "b"), voter(0xc3, "m3", "c")];
+    let error = facts(&members, None).plan().unwrap_err();
+    assert!(error.hint_text().unwrap().contains("member replace c3`"), "{error:?}");
+}
+
+#[test]
 fn started_member_is_the_replacement_only_if_it_can_continue_on_its_files() {
     let own = || files(7, 3, &[]);
     let damaged = MemberFiles { state: State::WalDamaged(String::new()), ..own() };

@@ -11,6 +11,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
 use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::maintenance::status;
 use etcdtool_client::{Connection, Error, Result, check_one_cluster, headers};
+use etcdtool_cluster::joining_member::list_for_joining;
 use etcdtool_cluster::plan::{MembershipPlan, NewRole, name_in_use};
 use etcdtool_cluster::{Survey, naming, peer_urls};
 use schemars::JsonSchema;
@@ -270,15 +271,25 @@ impl MemberAddOutput {
     /// `name` and `peer_urls` come from the command line, because etcd does not know the name until
     /// the member starts.
     pub fn new(name: &str, peer_urls: &str, response: PbMemberAddResponse) -> Self {
-        let new = response.member.as_ref().map(|member| member.id);
-        let urls = response.members.iter().flat_map(|member| {
-            let is_new = Some(member.id) == new;
-            let name = if is_new { name } else { &member.name };
-            member.peer_ur_ls.iter().map(move |url| format!("{name}={url}"))
-        });
+        Self::with_list(name, peer_urls, response, list_for_joining)
+    }
+
+    /// Like [`Self::new`], but `list` builds `ETCD_INITIAL_CLUSTER` from the members and the new
+    /// one's ID.
+    pub(crate) fn with_list(
+        name: &str,
+        peer_urls: &str,
+        response: PbMemberAddResponse,
+        list: fn(&[PbMember], u64) -> String,
+    ) -> Self {
+        let new = response.member.as_ref().map_or(0, |member| member.id);
+        let mut members = response.members.clone();
+        if let Some(member) = members.iter_mut().find(|member| member.id == new) {
+            name.clone_into(&mut member.name);
+        }
         let environment = Environment {
             etcd_name: name.to_owned(),
-            etcd_initial_cluster: urls.collect::<Vec<_>>().join(","),
+            etcd_initial_cluster: list(&members, new),
             etcd_initial_advertise_peer_urls: peer_urls.to_owned(),
             etcd_initial_cluster_state: "existing",
         };

@@ -2,8 +2,8 @@
 
 use super::changes::members;
 use crate::support::{
-    Cluster, Members, Program, Terminal, USUAL_ELECTIONS, file, free_url, metric, newest, run,
-    tool, wait_for, words,
+    Cluster, Members, NewMember, Program, Terminal, USUAL_ELECTIONS, file, free_url, metric,
+    newest, run, tool, tool_as, wait_for, words,
 };
 
 #[test]
@@ -26,6 +26,35 @@ fn member_add_prints_variables_for_a_shell() {
     };
     assert_eq!((new, peers), (name, url.as_str()));
     assert!(members.contains(&format!("{name}={url}")), "{members}");
+}
+
+#[test]
+fn new_member_starts_although_two_others_share_a_name() {
+    let version = newest();
+    let mut cluster = Members::start(&version, 2, &[]);
+    cluster.stop(1);
+    cluster.start_one(1, &version, &["--name=m1"]);
+    let names = || {
+        let listed = cluster.tool(words("member list -o jsonl")).run();
+        listed.stdout_text().to_owned()
+    };
+    wait_for("the repeated name", || names().matches(r#""name":"m1""#).count() == 2);
+
+    let url = free_url();
+    let line = format!("member add m3 --learner --peer-urls {url}");
+    let added = cluster.tool(words(&line)).run().expect(0);
+    assert!(!added.stdout_text().contains("m1="), "{added}");
+    let _new = NewMember::start(&version, added.stdout_text(), &url);
+    wait_for("the new member's start", || names().contains(r#""name":"m3""#));
+
+    cluster.tool(words("member remove m3")).run().expect(0);
+    let line = format!(
+        "member add m4 --learner --peer-urls {} --endpoints {}",
+        free_url(),
+        cluster.client_urls[0]
+    );
+    let as_etcdctl = tool_as("etcdctl", words(&line)).run().expect(0);
+    assert_eq!(as_etcdctl.stdout_text().matches("m1=").count(), 2, "{as_etcdctl}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Causes that lie outside the member's data. Their remedies keep the data.
 
+use etcd_client::proto::PbMember;
 use etcdtool_client::base::pattern::constant_regex;
 use etcdtool_client::base::{Suggestion, message, readable_size};
 use regex::Regex;
@@ -7,8 +8,10 @@ use regex::Regex;
 use super::case::Case;
 use super::remedy::shell_path;
 use crate::causes::{Cause, RemedyAction};
+use crate::joining_member::list_for_joining;
 use crate::logs::LogEvent;
 use crate::member_files::{Disk, State};
+use crate::{naming, peer_urls};
 
 /// etcd reserves this number of bytes for the next file of its write-ahead log.
 const RESERVED: u64 = 64_000_000;
@@ -110,17 +113,19 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
     let (_, reason) = text.rsplit_once("}: ").unwrap_or(("", "they differ"));
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
     let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
-    let member: Regex = constant_regex(r"PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ");
-    let members: Vec<_> = member.captures_iter(text).map(|it| it.extract::<2>().1).collect();
-    let is_listed = members.iter().any(|[_, name]| name.is_empty() || *name == case.who());
-    let pairs = members.iter().flat_map(|&[urls, name]| {
-        let name = if name.is_empty() { case.who() } else { name };
-        urls.split(' ').map(move |url| format!("{name}={url}"))
-    });
-    let advice = if members.is_empty() {
+    let mut members = members_in_log(text);
+    // The joining member has no name yet, unless it has run before. Its peer URLs tell it from others.
+    let own_urls = &case.log?.flags.peer_urls;
+    let joining = members
+        .iter_mut()
+        .filter(|it| it.name.is_empty() || it.name == case.who())
+        .min_by_key(|it| (!peer_urls::is_at(it, own_urls), !it.name.is_empty()));
+    let advice = if let Some(joining) = joining {
+        joining.name = case.who().to_owned();
+        let id = joining.id;
+        message!("start it with --initial-cluster {}", list_for_joining(&members, id))
+    } else if members.is_empty() {
         message!("compare its --initial-cluster with `{}`", Suggestion::on_cluster("member list"))
-    } else if is_listed {
-        message!("start it with --initial-cluster {}", pairs.collect::<Vec<_>>().join(","))
     } else {
         message!(
             "add it with `{}`, and start it with the variables that the command prints",
@@ -128,6 +133,23 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
         )
     };
     Some(cause.now(RemedyAction::advice(advice)))
+}
+
+/// The cluster's members, as etcd logs them when it refuses a list.
+fn members_in_log(text: &str) -> Vec<PbMember> {
+    let member: Regex = constant_regex(
+        r"\{ID:([0-9a-f]+) RaftAttributes:\{PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ",
+    );
+    let mut members = Vec::new();
+    for (_, [id, urls, name]) in member.captures_iter(text).map(|it| it.extract()) {
+        members.push(PbMember {
+            id: naming::parse_id(id).unwrap_or_default(),
+            name: name.to_owned(),
+            peer_ur_ls: urls.split(' ').map(str::to_owned).collect(),
+            ..PbMember::default()
+        });
+    }
+    members
 }
 
 pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {

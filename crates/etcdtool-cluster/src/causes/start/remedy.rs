@@ -3,6 +3,7 @@
 
 use std::path::Path;
 
+use etcd_client::proto::PbMember;
 use etcdtool_client::base::{
     Message, Suggestion, joined_with_and, message, shell_bytes, shell_word,
 };
@@ -12,6 +13,7 @@ use super::deployment::{Deployment, real_data_dir};
 use crate::Id;
 use crate::causes::safety::{self, Blocker};
 use crate::causes::{Cause, RemedyAction};
+use crate::joining_member::{initial_cluster, list_for_joining};
 use crate::logs::LogEvent;
 use crate::member_files::{State, WriteVerdict};
 
@@ -220,12 +222,7 @@ impl Case<'_> {
     }
 
     fn join_flags(&self) -> String {
-        let mut members = self.initial_cluster();
-        if self.listed.is_none() {
-            for url in self.peer_urls() {
-                members += &format!(",{}={url}", self.who());
-            }
-        }
+        let members = self.initial_cluster();
         format!(
             "in {}, set --initial-cluster-state=existing --initial-cluster={members}",
             self.deployment().configuration(self.who())
@@ -290,14 +287,21 @@ impl Case<'_> {
     }
 
     /// The value of `--initial-cluster` for this member.
-    pub(super) fn initial_cluster(&self) -> String {
-        let mut pairs = Vec::new();
+    fn initial_cluster(&self) -> String {
+        let mut members = Vec::new();
         for member in self.members {
             let is_own = self.listed.is_some_and(|it| it.id == member.id);
-            let name = if is_own { self.who() } else { &member.shown_name() };
-            pairs.extend(member.peer_urls.iter().map(|url| format!("{name}={url}")));
+            members.push(PbMember {
+                id: member.id.0,
+                name: if is_own { self.who().to_owned() } else { member.shown_name() },
+                peer_ur_ls: member.peer_urls.clone(),
+                ..PbMember::default()
+            });
         }
-        pairs.join(",")
+        match self.listed {
+            Some(own) => list_for_joining(&members, own.id.0),
+            None => initial_cluster(&members, self.who(), self.peer_urls()),
+        }
     }
 }
 

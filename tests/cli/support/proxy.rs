@@ -249,6 +249,26 @@ impl Proxy {
         (proxy, count)
     }
 
+    /// Passes on a request that contains the text, but loses its response, and closes each
+    /// connection from then on.
+    pub(crate) fn failing_after(endpoint: &str, text: &'static str) -> Self {
+        let has_failed = Arc::new(AtomicBool::new(false));
+        Self::start(endpoint, move |_| {
+            let has_failed = Arc::clone(&has_failed);
+            let requests = move |chunk: &mut [u8]| {
+                if has_failed.load(Ordering::SeqCst) {
+                    return Action::Disconnect;
+                }
+                if memchr::memmem::find(chunk, text.as_bytes()).is_none() {
+                    return Action::Forward;
+                }
+                has_failed.store(true, Ordering::SeqCst);
+                Action::LoseResponse
+            };
+            (Box::new(requests), forward_all())
+        })
+    }
+
     /// The proxy's address as `HOST:PORT`.
     pub(crate) fn endpoint(&self) -> String {
         self.address.to_string()

@@ -85,6 +85,11 @@ impl Session {
         self.id
     }
 
+    /// Whether a member has confirmed the lease, so that a key may have been attached to it.
+    pub fn is_granted(&self) -> bool {
+        matches!(self.state, State::Open(_))
+    }
+
     /// Waits until the lease is lost; returns the reason.
     pub async fn lost(&self) -> Error {
         match &self.state {
@@ -100,7 +105,7 @@ impl Session {
             return Ok(true);
         }
 
-        let is_granted = matches!(self.state, State::Open(_));
+        let is_granted = self.is_granted();
         // Dropping the keeper stops the renewals.
         drop(self.state);
         let connection = self.connection.with_command_timeout();

@@ -31,7 +31,7 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
     let place = match signals.until_signal(claim.acquire(&mut session)).await {
         Ok(place) => place,
         Err(error) if error.is_signal() => return session.close().await.and(Err(error)),
-        Err(error) => return Err(claim.not_acquired(error, session.close().await)),
+        Err(error) => return Err(not_detached(claim, error, session).await),
     };
     // Renew the lease, because waiting for the lock has used up part of the TTL.
     let connection = session.connection().with_command_timeout();
@@ -60,6 +60,19 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
         return Err(error);
     }
     Ok(Outcome::DONE)
+}
+
+/// Revokes the lease after a failed acquisition. If that fails too, the lock may be held under a
+/// token that the user has not got, so exit code 3 would wrongly promise that nothing has changed.
+async fn not_detached(claim: &Claim<'_>, error: Error, session: Session) -> Error {
+    let is_granted = session.is_granted();
+    let closed = session.close().await;
+    let may_be_held = is_granted && closed.is_err();
+    let error = claim.not_acquired(error, closed);
+    if may_be_held && error.kind() == Kind::Unreachable {
+        return error.with_kind(Kind::OutcomeUnknown);
+    }
+    error
 }
 
 pub(super) async fn renew(token: &[u8], cx: &Context) -> Result<DetachedLockOutput> {

@@ -1,7 +1,9 @@
 //! `lock --detach` and the writes that need a lock.
 
 use super::{SERVERS, is_released, locked};
-use crate::support::{Cluster, Running, put, run, stderr_of, stdout_of, tool, versions, words};
+use crate::support::{
+    Cluster, Proxy, Running, put, run, stderr_of, stdout_of, tool, versions, words,
+};
 
 #[test]
 fn detached_lock_is_held_until_its_release() {
@@ -22,6 +24,17 @@ fn detached_lock_is_held_until_its_release() {
             assert!(error.contains("is no longer held"), "{error}");
         }
     });
+}
+
+#[test]
+fn lock_that_may_be_held_without_a_token_exits_with_8() {
+    let server = SERVERS.newest();
+    for (line, code) in [("apart/cut --detach", 8), ("apart/cut-job", 3)] {
+        let proxy = Proxy::failing_after(&server.endpoints[0], "holder:");
+        let line = format!("lock {line} --ttl 1m --command-timeout 1s --endpoints {}", proxy.url());
+        let failed = run(server, &line).expect(code);
+        assert!(failed.stderr_text().contains("may stay held"), "{failed}");
+    }
 }
 
 #[test]

@@ -380,6 +380,12 @@ impl Error {
         self.0.kind
     }
 
+    #[must_use]
+    pub fn with_kind(mut self, kind: Kind) -> Self {
+        self.0.kind = kind;
+        self
+    }
+
     /// Replaces the kind's exit code with one that the user chose.
     #[must_use]
     pub fn with_exit_code(mut self, code: Option<u8>) -> Self {

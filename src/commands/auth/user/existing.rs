@@ -6,7 +6,7 @@ use etcd_client::proto::PbAuthUserGetResponse;
 use etcd_client::{AuthClient, Permission, PermissionType};
 use etcdtool_auth::scope::Scope;
 use etcdtool_client::base::error::{Kind, Reason};
-use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::base::{Message, Suggestion, message, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 use tokio::time::{Instant, sleep};
@@ -43,7 +43,10 @@ impl Wanted<'_> {
                 None => {}
                 Some(user) => match self.missing_access(user.roles(), &auth).await? {
                     None => return Ok(Some(user.0)),
-                    Some(missing) if is_last => return Err(self.exists_without(&missing)),
+                    Some(missing) if is_last => {
+                        let roles = self.roles_to_grant(user.roles(), &auth).await?;
+                        return Err(self.exists_without(&missing, &roles));
+                    }
                     Some(_) => {}
                 },
             }
@@ -80,14 +83,42 @@ impl Wanted<'_> {
         Ok(None)
     }
 
-    fn exists_without(&self, missing: &str) -> Error {
+    /// The roles that would complete the user, as after an interrupted run. Empty if granting roles
+    /// is not enough.
+    async fn roles_to_grant(&self, held: &[String], auth: &AuthClient) -> Result<Vec<String>> {
+        let mut missing = self.roles.to_vec();
+        missing.retain(|role| !held.contains(role));
+        if self.missing_access(&[held, &missing].concat(), auth).await?.is_none() {
+            return Ok(missing);
+        }
+
+        // The permissions of a new user go into a role with its name.
+        missing.push(self.name.to_owned());
+        let is_enough = self.missing_access(&[held, &missing].concat(), auth).await?.is_none();
+        Ok(if is_enough { missing } else { Vec::new() })
+    }
+
+    /// The roles are only suggested, because one that was revoked on purpose looks the same.
+    fn exists_without(&self, missing: &str, roles_to_grant: &[String]) -> Error {
+        let grant = || Suggestion::on_cluster("user grant-role");
+        let hint = if roles_to_grant.is_empty() {
+            message!(
+                "nothing was changed; use `{}` or `{}` to change its access",
+                grant(),
+                Suggestion::on_cluster("role grant-permission")
+            )
+        } else {
+            let lines = roles_to_grant
+                .iter()
+                .map(|role| message!("`{}`", grant().operand(self.name).operand(role)));
+            message!(
+                "nothing was changed; unless this access was revoked on purpose, grant it with {}",
+                Message::join(lines, " and ")
+            )
+        };
         let message = format!("the user '{}' already exists, but {missing}", self.name);
         Error::new(Kind::ConditionNotMet, printable(message.as_bytes()))
             .with_reason(Reason::AlreadyExists)
-            .hint(message!(
-                "nothing was changed; use `{}` or `{}` to change its access",
-                Suggestion::on_cluster("user grant-role"),
-                Suggestion::on_cluster("role grant-permission")
-            ))
+            .hint(hint)
     }
 }

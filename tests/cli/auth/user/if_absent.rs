@@ -27,6 +27,22 @@ fn existing_user_and_role_stay_as_they_are() {
 }
 
 #[test]
+fn hint_has_the_line_that_finishes_an_interrupted_run() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let add =
+        |keys| run(&server, &format!("user add shop --no-password --readwrite {keys} --if-absent"));
+    add("shop/").expect(0);
+    run(&server, "user revoke-role shop shop").expect(0);
+
+    // The role would not give access to the second prefix.
+    for (keys, refused) in in_parallel(&["shop/", "bank/"], |keys| (*keys, add(*keys))) {
+        let has_line = refused.expect(5).stderr_text().contains("user grant-role shop shop`");
+        assert_eq!(has_line, keys == "shop/");
+    }
+    run(&server, "user revoke-role shop shop").expect(4);
+}
+
+#[test]
 fn password_of_an_existing_user_is_still_read_from_a_pipe() {
     let server = Cluster::start(&newest(), 1, &[]);
     run(&server, "user add ann --no-password").expect(0);

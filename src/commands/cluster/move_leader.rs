@@ -9,8 +9,9 @@ use etcdtool_client::{Error, Result};
 use etcdtool_cluster::{MemberStatus, Survey, naming};
 use schemars::JsonSchema;
 use serde::Serialize;
+use tokio::time::sleep;
 
-use super::shared::handover::{Handover, blocker, find_leader};
+use super::shared::handover::{Handover, PAUSE, blocker, find_leader};
 use crate::output::{Id, Output, Table, Text, etcdctl, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, WriteOut};
@@ -42,6 +43,7 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
     let Some(name) = &args.away_from else {
         return hand_over(args.target.as_deref(), &survey, cx).await;
     };
+    let survey = Box::pin(await_election(name, survey, cx)).await?;
     if let Some(output) = if_follower(name, &survey)? {
         return Ok(output);
     }
@@ -59,6 +61,31 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
     // Another run may have moved the leadership at the same time, perhaps to another member.
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await;
     survey.ok().and_then(|survey| if_follower(name, &survey).ok()?).ok_or(error)
+}
+
+/// Repeats the survey until the command's timeout while no member leads, or while the member to be
+/// left leads but does not respond. etcd 3.4 lists the members without a leader, so the first survey
+/// can precede the election that replaces a failed one.
+async fn await_election(name: &str, first: Survey, cx: &Context) -> Result<Survey> {
+    let id = first.find(name)?.member.id;
+    let has_working_leader = |survey: &Survey| {
+        survey.leader().is_some_and(|leader| leader.member.id != id || leader.endpoint().is_ok())
+    };
+    if has_working_leader(&first) {
+        return Ok(first);
+    }
+
+    cx.reporter().status("waiting for a leader that responds");
+    let deadline = cx.connector().deadline();
+    while deadline.limit(sleep(PAUSE)).await.is_some() {
+        match Survey::before_change(cx.connector(), deadline).await {
+            Ok(survey) if has_working_leader(&survey) => return Ok(survey),
+            Err(error) if error.kind() != Kind::Unreachable => return Err(error),
+            _ => {}
+        }
+    }
+    // The later surveys had less and less time, so their timeouts would not explain the failure.
+    Ok(first)
 }
 
 /// The output for `--away-from`, unless the member is the leader.

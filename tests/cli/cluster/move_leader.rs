@@ -120,6 +120,23 @@ fn away_from_moves_the_leadership_only_if_the_member_leads() {
 }
 
 #[test]
+#[ignore = "slow: waits for a frozen leader"]
+fn away_from_waits_for_the_successor_of_a_leader_that_has_just_hung() {
+    for version in versions() {
+        let cluster = Cluster::start(&version, 3, &[]);
+        run(&cluster, "move-leader m1").expect(0);
+        signal(cluster.pids[0], Signal::STOP);
+        let others = cluster.endpoints[1..].join(",");
+        let line = format!(
+            "move-leader --away-from m1 -o json --command-timeout 15s --endpoints {others}"
+        );
+        let done = run(&cluster, &line);
+        signal(cluster.pids[0], Signal::KILL);
+        assert_ne!(done.expect(0).json()["to"]["name"], "m1");
+    }
+}
+
+#[test]
 #[ignore = "slow, timed: an unplanned election changes the output"]
 fn move_leader_in_every_format() {
     let cluster = Cluster::start(&newest(), 3, &[]);

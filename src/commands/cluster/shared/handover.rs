@@ -14,7 +14,8 @@ use futures_util::stream::FuturesUnordered;
 
 use crate::settings::context::Context;
 
-const PAUSE: Duration = Duration::from_millis(50);
+/// The pause between two checks for a new leader.
+pub(crate) const PAUSE: Duration = Duration::from_millis(50);
 /// etcd's default election timeout. A follower that needs longer for a request cannot take over.
 const CANDIDATE_TIMEOUT: Duration = Duration::from_secs(1);
 

@@ -49,7 +49,7 @@ fn watch_notices_a_restore_that_raises_the_revision() {
     let mut it = Restorable::start();
     let line = "watch app/ --prefix --cursor at";
     let mut running = Running::start(it.tool(&format!("{line} --resync")));
-    wait_for("the keys", || it.folder.path("at.keys").exists());
+    wait_for("the cursor", || it.folder.path("at").exists());
     it.run("put app/a newer").expect(0);
     assert_eq!(lines(&mut running, 3)[2], "newer");
     it.restore();
@@ -86,7 +86,7 @@ fn watch_and_mirror_notice_the_way_back_to_data_that_is_ahead() {
     let mut watch = Running::start(it.tool(watch));
     let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());
     let mirror = Running::start(it.tool(&line));
-    wait_for("the start", || count_keys(&copy, "app/") == 1 && it.folder.path("at.keys").exists());
+    wait_for("the start", || count_keys(&copy, "app/") == 1 && it.folder.path("at").exists());
     it.run("put app/order paid").expect(0);
     assert_eq!(lines(&mut watch, 3)[2], "paid");
     wait_for("the mirror", || count_keys(&copy, "app/order") == 1);

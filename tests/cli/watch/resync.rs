@@ -38,7 +38,7 @@ impl Stopped {
         let folder = tempfile::tempdir_in(scratch()).unwrap();
         let mut stopped = Self { folder, next: 0 };
         let running = stopped.watch(server, "");
-        wait_for("the cursor", || stopped.keys().exists());
+        wait_for("the cursor", || stopped.cursor().exists());
         let written = |_, key: &&str| Some(put(server, key, "old"));
         let last = keys.iter().fold(None, written);
         stopped.next = last.unwrap_or_else(|| put(server, "x", "x")) + 1;

@@ -2,14 +2,17 @@
 //! `--cursor FILE`, the keys are stored in FILE.keys.
 //!
 //! The file has a header and a line for each change: `+REVISION KEY` or `-REVISION KEY`, with the
-//! key in base64, and `=REVISION` once all changes up to that revision are written. The file is
-//! saved first, so it is never behind the cursor. A damaged file counts as missing.
+//! key in base64, and `=REVISION` once all changes up to that revision are written. A damaged
+//! file counts as missing.
+//!
+//! The file is always valid for the cursor on the disk. So it first becomes valid for both the old
+//! and the new cursor, then the cursor is saved, and only then does the file shrink.
 //!
 //! A new key gets the line `+0 KEY` before it is delivered. So the file also has the keys that an
 //! interrupted run may have delivered, and a later resync can report their deletion.
 //!
 //! Until the keys of `--initial` are handled, there is no cursor. The file then has the header
-//! `initial`, and only such lines.
+//! `initial`, only such lines, and one `=REVISION` just before the first cursor is saved.
 
 use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
@@ -94,15 +97,25 @@ pub(super) struct KeysFile {
     header: String,
     /// None until the file is rewritten for the first time.
     file: Option<File>,
-    /// Whether the file has followed all changes, so that it can be marked as complete.
-    is_current: bool,
+    /// The revision up to which the file is complete. None if it has not followed all changes.
+    complete: Option<i64>,
+    /// Whether the file has the header `initial`.
+    is_initial: bool,
     unsaved: Vec<u8>,
     lines: usize,
 }
 
 impl KeysFile {
     pub(super) fn new(path: PathBuf, header: String) -> Self {
-        Self { path, header, file: None, is_current: false, unsaved: Vec::new(), lines: 0 }
+        Self {
+            path,
+            header,
+            file: None,
+            complete: None,
+            is_initial: false,
+            unsaved: Vec::new(),
+            lines: 0,
+        }
     }
 
     /// The keys right before revision `next`, and the later ones that may have been delivered. None
@@ -110,8 +123,8 @@ impl KeysFile {
     pub(super) fn read(&self, next: i64) -> Option<Keys> {
         let mut lines = self.lines()?;
         let first = lines.next()?;
-        let start = first.strip_prefix(&self.header)?.strip_prefix(" from ")?;
-        if start.parse::<i64>().ok()? >= next {
+        let state = first.strip_prefix(&self.header)?;
+        if state != " initial" && state.strip_prefix(" from ")?.parse::<i64>().ok()? >= next {
             return None;
         }
         let mut keys = Keys::new();
@@ -133,8 +146,13 @@ impl KeysFile {
         if lines.next()?.strip_prefix(&self.header)? != " initial" {
             return None;
         }
-        let keys = lines.map(|line| Some(STANDARD.decode(line.strip_prefix("+0 ")?).ok()?.into()));
-        keys.collect()
+        let mut keys = Keys::new();
+        for line in lines {
+            if let Line::Created(key) = Line::parse(&line)? {
+                keys.insert(key);
+            }
+        }
+        Some(keys)
     }
 
     /// The file's lines, up to the first damaged one.
@@ -148,22 +166,54 @@ impl KeysFile {
         }))
     }
 
-    pub(super) fn needs_rewrite(&self, keys: &Keys) -> bool {
-        !self.is_current || self.lines > 2 * keys.len() + MAX_OUTDATED
+    /// Makes the file valid for a cursor at `revision`, while it stays valid for the `saved` one.
+    /// Returns whether that took a write. Without `keys`, an outdated file cannot become valid.
+    pub(super) fn extend(
+        &mut self,
+        revision: i64,
+        saved: Option<i64>,
+        keys: Option<&Keys>,
+    ) -> Result<bool> {
+        match (self.complete, keys) {
+            (Some(complete), _) if complete >= revision => return Ok(false),
+            (None, None) => return Ok(false),
+            // The deletions of a resync have been delivered, so the new keys serve the old cursor
+            // too. After a restore, the new cursor can be the lower one.
+            (None, Some(keys)) if !self.is_initial => {
+                let saved = saved.unwrap_or(revision);
+                self.rewrite(keys, saved.min(revision), saved.max(revision))?;
+            }
+            _ => self.mark_complete(revision)?,
+        }
+        Ok(true)
     }
 
-    /// Replaces the file with these keys as of `revision`. The cursor must already be saved at that
-    /// revision.
-    pub(super) fn rewrite(&mut self, keys: &Keys, revision: i64) -> Result<()> {
-        self.replace(&format!("from {revision}"), keys.iter(), &format!("={revision}\n"))?;
-        self.is_current = true;
+    /// Rewrites the file if it has many outdated lines, or claims more than holds for a cursor at
+    /// `revision`, which must already be saved. Returns whether it has done so.
+    pub(super) fn shrink(&mut self, revision: i64, keys: &Keys) -> Result<bool> {
+        let is_needed = self.is_initial
+            || self.complete != Some(revision)
+            || self.lines > 2 * keys.len() + MAX_OUTDATED;
+        if is_needed {
+            self.rewrite(keys, revision, revision)?;
+        }
+        Ok(is_needed)
+    }
+
+    /// Replaces the file with these keys, for any cursor from the revision `first` to `last`.
+    fn rewrite(&mut self, keys: &Keys, first: i64, last: i64) -> Result<()> {
+        self.replace(&format!("from {first}"), keys.iter(), &format!("={last}\n"))?;
+        self.complete = Some(last);
+        self.is_initial = false;
         self.lines = keys.len();
         Ok(())
     }
 
     /// Replaces the file with the keys that `--initial` has delivered or is about to deliver.
     pub(super) fn save_initial(&mut self, current: &Keys, gone: &Keys) -> Result<()> {
-        self.replace("initial", current.union(gone), "")
+        self.replace("initial", current.union(gone), "")?;
+        self.is_initial = true;
+        Ok(())
     }
 
     /// Writes the header with `state`, a line for each key, and then `end`. Later lines are
@@ -221,22 +271,23 @@ impl KeysFile {
     }
 
     /// Writes the added events, and marks the file as complete up to `revision`.
-    pub(super) fn save(&mut self, revision: i64) -> Result<()> {
-        let (Some(file), true) = (&mut self.file, self.is_current) else {
+    fn mark_complete(&mut self, revision: i64) -> Result<()> {
+        let Some(file) = &mut self.file else {
             return Ok(());
         };
         self.unsaved.extend_from_slice(format!("={revision}\n").as_bytes());
         let written = file.write_all(&self.unsaved);
         let written = written.and_then(|()| file.sync_data());
         written.map_err(|error| self.save_error(&error))?;
+        self.complete = Some(revision);
         self.lines += 1;
         self.unsaved.clear();
         Ok(())
     }
 
-    /// Records that the keys have changed without the file, which therefore needs a `rewrite`.
+    /// Records that the keys have changed without the file, so that `extend` cannot just append.
     pub(super) fn outdate(&mut self) {
-        self.is_current = false;
+        self.complete = None;
     }
 
     fn save_error(&self, error: &io::Error) -> Error {
@@ -278,11 +329,11 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("keys");
         let mut file = KeysFile::new(path.clone(), "head".to_owned());
-        file.rewrite(&keys(&[b"a", b"b\n"]), 10).unwrap();
+        file.rewrite(&keys(&[b"a", b"b\n"]), 10, 10).unwrap();
         file.add(&event(PUT, b"c", 12));
-        file.save(12).unwrap();
+        file.mark_complete(12).unwrap();
         file.add(&event(DELETE, b"a", 14));
-        file.save(15).unwrap();
+        file.mark_complete(15).unwrap();
         assert_eq!(std::fs::read_to_string(&path).unwrap(), TEXT);
         for (next, expected) in [
             (10, None),
@@ -305,11 +356,11 @@ mod tests {
         file.announce([&b"b"[..]].into_iter()).unwrap();
         assert_eq!(file.read_initial(), Some(keys(&[b"a", b"b"])));
 
-        file.rewrite(&keys(&[b"a"]), 10).unwrap();
+        file.rewrite(&keys(&[b"a"]), 10, 10).unwrap();
         file.add(&event(DELETE, b"a", 11));
         file.announce([&b"a"[..], b"c"].into_iter()).unwrap();
         assert_eq!(file.read(11), Some(keys(&[b"a", b"c"])));
-        file.save(11).unwrap();
+        file.mark_complete(11).unwrap();
         assert_eq!(file.read(12), Some(keys(&[b"a", b"c"])));
     }
 
@@ -319,7 +370,7 @@ mod tests {
         let mut file = KeysFile::new(folder.path().join("keys"), "head".to_owned());
         file.save_initial(&keys(&[b"b"]), &keys(&[b"a"])).unwrap();
         assert_eq!((file.read_initial(), file.read(11)), (Some(keys(&[b"a", b"b"])), None));
-        file.rewrite(&keys(&[b"b"]), 10).unwrap();
+        file.rewrite(&keys(&[b"b"]), 10, 10).unwrap();
         assert_eq!((file.read_initial(), file.read(11)), (None, Some(keys(&[b"b"]))));
     }
 
@@ -342,9 +393,9 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut file = KeysFile::new(folder.path().join("keys"), "head".to_owned());
         let all = keys(&[b"a"]);
-        file.rewrite(&all, 10).unwrap();
-        assert!(!file.needs_rewrite(&all));
+        file.rewrite(&all, 10, 10).unwrap();
+        assert!(!file.shrink(10, &all).unwrap());
         (0..=MAX_OUTDATED as i64 + 2).for_each(|number| file.add(&event(PUT, b"a", 20 + number)));
-        assert!(file.needs_rewrite(&all));
+        assert!(file.shrink(10, &all).unwrap());
     }
 }

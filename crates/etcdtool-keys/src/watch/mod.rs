@@ -6,6 +6,8 @@ mod initial;
 mod known_keys;
 mod pages;
 mod resync;
+#[cfg(test)]
+mod simulation;
 mod tracker;
 
 pub use cursor::CursorFile;

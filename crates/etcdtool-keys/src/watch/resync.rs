@@ -55,26 +55,20 @@ impl Resync<'_> {
         tracker: &mut Tracker,
         mut report: impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
     ) -> Result<ControlFlow<T, Resynced>> {
-        let has_previous_keys = tracker.keys.is_some();
-        let mut known = tracker.keys.take().unwrap_or_default();
+        let mut comparison = Comparison::new(tracker, self.missing.from);
         loop {
-            let mut listed = Keys::new();
-            let list = self.list(tracker, has_previous_keys, &mut known, &mut listed, &mut report);
-            match list.await {
-                Err(error) if error.is(ServerError::Compacted) => known.append(&mut listed),
+            match self.list(tracker, &mut comparison, &mut report).await {
+                Err(error) if error.is(ServerError::Compacted) => comparison.start_over(),
                 ended => return ended,
             }
         }
     }
 
     /// Scans the range, and reports the gap and then synthetic events for changed and deleted keys.
-    /// Moves the keys that still exist from `known` to `listed`.
     async fn list<T>(
         &self,
         tracker: &mut Tracker,
-        has_previous_keys: bool,
-        known: &mut Keys,
-        listed: &mut Keys,
+        comparison: &mut Comparison,
         report: &mut impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
     ) -> Result<ControlFlow<T, Resynced>> {
         let request = GetRequest::of(tracker.range.for_reading());
@@ -88,7 +82,7 @@ impl Resync<'_> {
             from_revision: self.missing.from,
             to_revision: revision,
             compact_revision: self.missing.oldest,
-            deletes_known: has_previous_keys,
+            deletes_known: comparison.has_previous_keys,
         };
         if let Some(end) = report(response(Vec::new()), Some(gap)).await? {
             return Ok(ControlFlow::Break(end));
@@ -97,27 +91,68 @@ impl Resync<'_> {
         let mut newest = None;
         let add_events = |pair: Pair<'_>, events: &mut Vec<Event>| {
             Witness::note_pair(&mut newest, &pair);
-            // Both lists are sorted, so any known key before this one was deleted.
-            events.extend(take_deleted(known, Some(pair.key), revision));
-            let key = known.take(pair.key);
-            // Report an unknown key even if it is old, because it must come from another timeline.
-            let is_unseen = has_previous_keys && key.is_none();
-            listed.insert(key.unwrap_or_else(|| pair.key.into()));
-            if is_unseen || pair.mod_revision >= self.missing.from {
-                events.push(Event { kv: Some(pair.into()), ..Event::default() });
-            }
+            comparison.add(pair, revision, events);
         };
         let report_page = async |events: Vec<Event>| {
             tracker.announce(&events)?;
             report(response(events), None).await
         };
         let mut end = report_pages(&mut scan, add_events, report_page).await?;
-        if end.is_none() && !known.is_empty() {
-            end = report(response(take_deleted(known, None, revision).collect()), None).await?;
+        let deleted = comparison.last_deletions(revision);
+        if end.is_none() && !deleted.is_empty() {
+            end = report(response(deleted), None).await?;
         }
 
         let newest = newest.map(|write| write.read_at(revision));
-        let listed = Resynced { revision, keys: std::mem::take(listed), newest };
+        let listed = Resynced { revision, keys: std::mem::take(&mut comparison.listed), newest };
         Ok(end.map_or(ControlFlow::Continue(listed), ControlFlow::Break))
+    }
+}
+
+/// Compares the cluster's keys, in their order, with the keys that the tracker had.
+pub(super) struct Comparison {
+    has_previous_keys: bool,
+    /// The first missing revision.
+    from: i64,
+    /// The keys after this one are reported even if they have not changed.
+    unchanged_after: Option<Vec<u8>>,
+    /// The earlier keys that the list has not reached yet.
+    known: Keys,
+    pub(super) listed: Keys,
+}
+
+impl Comparison {
+    pub(super) fn new(tracker: &mut Tracker, from: i64) -> Self {
+        Self {
+            has_previous_keys: tracker.knows_keys(),
+            from,
+            unchanged_after: tracker.repeated_up_to.take(),
+            known: tracker.keys.take().unwrap_or_default(),
+            listed: Keys::new(),
+        }
+    }
+
+    /// Adds the events up to the next key of the list at `revision`.
+    pub(super) fn add(&mut self, pair: Pair<'_>, revision: i64, events: &mut Vec<Event>) {
+        // Both lists are sorted, so any known key before this one was deleted.
+        events.extend(take_deleted(&mut self.known, Some(pair.key), revision));
+        let key = self.known.take(pair.key);
+        // Report an unknown key even if it is old, because it must come from another timeline.
+        let is_unseen = self.has_previous_keys && key.is_none()
+            || self.unchanged_after.as_deref().is_some_and(|last| pair.key > last);
+        self.listed.insert(key.unwrap_or_else(|| pair.key.into()));
+        if is_unseen || pair.mod_revision >= self.from {
+            events.push(Event { kv: Some(pair.into()), ..Event::default() });
+        }
+    }
+
+    /// The deletions of the known keys after the end of the list.
+    pub(super) fn last_deletions(&mut self, revision: i64) -> Vec<Event> {
+        take_deleted(&mut self.known, None, revision).collect()
+    }
+
+    /// Prepares for a new list, because a compaction has interrupted this one.
+    pub(super) fn start_over(&mut self) {
+        self.known.append(&mut self.listed);
     }
 }

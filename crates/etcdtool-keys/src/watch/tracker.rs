@@ -33,9 +33,15 @@ pub struct Tracker {
     /// The keys that an interrupted run of `--initial` may have delivered, and that no longer
     /// exist.
     pub(super) gone: Keys,
+    /// Whether such a run may have delivered any key.
+    repeats_initial_keys: bool,
+    /// If a compaction has interrupted their repetition, the last key that was delivered again.
+    pub(super) repeated_up_to: Option<Vec<u8>>,
     keys_file: Option<KeysFile>,
     position: Cursor,
     cursor: Option<CursorFile>,
+    /// The last delivered revision according to the cursor on the disk.
+    saved_revision: Option<i64>,
     is_saved: bool,
 }
 
@@ -51,22 +57,42 @@ impl Tracker {
     /// Starts tracking, and sets the request's start revision: from the cursor file, else as
     /// requested, else the next revision. `initial` has no effect if the file has a position.
     pub async fn start(
-        mut cursor: Option<CursorFile>,
+        cursor: Option<CursorFile>,
         resync: bool,
         initial: bool,
         request: &mut WatchRequest,
         connection: &Connection,
     ) -> Result<Self> {
+        let start = Position::ask_for(connection, &request.range).await?;
+        let missing = match &cursor {
+            Some(cursor) => cursor.missing_write(connection).await?,
+            None => None,
+        };
+        let mut tracker = Self::open(cursor, resync, initial, request, start, missing)?;
+        if resync && tracker.keys.is_none() && !tracker.is_restored {
+            tracker.keys = list_keys(&request.range, request.revision - 1, connection).await?;
+        }
+        tracker.begin_keys_file()?;
+        tracker.save()?;
+        Ok(tracker)
+    }
+
+    /// Reads the files for a cluster at `start`, which no longer has the cursor's `missing` write.
+    pub(super) fn open(
+        mut cursor: Option<CursorFile>,
+        resync: bool,
+        initial: bool,
+        request: &mut WatchRequest,
+        start: Position,
+        missing: Option<Witness>,
+    ) -> Result<Self> {
         let range = request.range.clone();
-        let start = Position::ask_for(connection, &range).await?;
         let saved = match &mut cursor {
-            Some(cursor) => {
-                let missing = cursor.missing_write(connection).await?;
-                cursor.resume(&start, missing, resync)?
-            }
+            Some(cursor) => cursor.resume(&start, missing, resync)?,
             None => None,
         };
 
+        let saved_revision = saved.as_ref().map(|saved| saved.position.next_revision - 1);
         let awaits_initial_keys = initial && saved.is_none();
         let Resumption { mut position, is_restored } = match saved {
             Some(saved) => saved,
@@ -102,29 +128,21 @@ impl Tracker {
         request.progress_notify |= cursor.is_some();
 
         let mut keys = None;
+        let mut gone = Keys::new();
         let mut keys_file = None;
-        if resync {
-            if let Some(cursor) = &cursor {
-                let header = Cursor::new(start.cluster, &range, 1);
-                let header = serde_json::to_string(&header).map_err(anyhow::Error::from)?;
-                let file = KeysFile::new(cursor.beside(".keys"), header);
-                if !awaits_initial_keys {
-                    keys = file.read(next);
-                }
-                keys_file = Some(file);
+        if resync && let Some(cursor) = &cursor {
+            let header = Cursor::new(start.cluster, &range, 1);
+            let header = serde_json::to_string(&header).map_err(anyhow::Error::from)?;
+            let file = KeysFile::new(cursor.beside(".keys"), header);
+            if awaits_initial_keys {
+                gone = file.read_initial().unwrap_or_default();
+            } else {
+                keys = file.read(next);
             }
-            if keys.is_none() && !is_restored {
-                keys = list_keys(&range, next - 1, connection).await?;
-            }
+            keys_file = Some(file);
         }
 
-        let gone = match &mut keys_file {
-            Some(file) if awaits_initial_keys => note_initial_keys(file, keys.as_ref())?,
-            _ => Keys::new(),
-        };
-
-        let mut tracker = Self {
-            gone,
+        Ok(Self {
             range,
             resync,
             shows_progress,
@@ -132,17 +150,48 @@ impl Tracker {
             is_restored,
             awaits_initial_keys,
             keys,
+            repeats_initial_keys: !gone.is_empty(),
+            repeated_up_to: None,
+            gone,
             keys_file,
             position,
             cursor,
+            saved_revision,
             is_saved: false,
+        })
+    }
+
+    /// Writes the file of keys if they will be delivered before the cursor is saved, so that the
+    /// next run can report their deletion if this one is interrupted.
+    pub(super) fn begin_keys_file(&mut self) -> Result<()> {
+        let Some(file) = &mut self.keys_file else {
+            return Ok(());
         };
-        if !is_restored {
-            tracker.save()?;
-        } else if let (Some(file), Some(keys)) = (&mut tracker.keys_file, &tracker.keys) {
-            file.rewrite(keys, next - 1)?;
+        if self.is_restored {
+            file.extend(self.position.next_revision - 1, None, self.keys.as_ref())?;
         }
-        Ok(tracker)
+        if !self.awaits_initial_keys {
+            return Ok(());
+        }
+
+        // The resync after this compaction lists all keys, but cannot tell which earlier ones are
+        // gone.
+        if self.keys.is_none() && self.repeats_initial_keys {
+            return Err(Error::failed(
+                "the history was compacted while the keys were being listed",
+            )
+            .with_reason(Reason::Compacted)
+            .hint("run the command again"));
+        }
+        let none = Keys::new();
+        let current = self.keys.as_ref().unwrap_or(&none);
+        self.gone.retain(|key| !current.contains(key));
+        file.save_initial(current, &self.gone)
+    }
+
+    /// Whether a resync could report deletions.
+    pub fn knows_keys(&self) -> bool {
+        self.keys.is_some()
     }
 
     /// Saves the names of the new keys among these events. Call this before delivering them, so
@@ -199,10 +248,17 @@ impl Tracker {
         self.position.last_writes.as_ref()
     }
 
-    /// Forgets the keys after `last`, so that a resync reports them as new.
-    pub fn forget_keys_after(&mut self, last: Option<&[u8]>) {
+    /// Makes the next resync report the keys after `last` as new, because a compaction has
+    /// interrupted the initial keys there.
+    pub fn resync_initial_keys_after(&mut self, last: Option<Vec<u8>>) {
+        let last = last.unwrap_or_default();
         let keys = self.keys.get_or_insert_default();
-        keys.retain(|key| last.is_some_and(|last| **key <= *last));
+        if self.repeats_initial_keys {
+            // An earlier run may have delivered the later keys, so their deletions still count.
+            self.repeated_up_to = Some(last);
+        } else {
+            keys.retain(|key| **key <= *last);
+        }
     }
 
     /// Continues after the revision of a resync.
@@ -230,46 +286,37 @@ impl Tracker {
     }
 
     pub fn save(&mut self) -> Result<()> {
-        // After a restore, the file must still reveal it until all keys have been reported.
-        if self.is_saved || self.awaits_initial_keys || self.is_restored {
-            return Ok(());
-        }
-        let Some(cursor) = &self.cursor else {
-            return Ok(());
-        };
-        let revision = self.position.next_revision - 1;
-        if let Some(file) = &mut self.keys_file {
-            file.save(revision)?;
-        }
-        cursor.save(&self.position)?;
-        self.is_saved = true;
-        if let (Some(file), Some(keys)) = (&mut self.keys_file, &self.keys)
-            && file.needs_rewrite(keys)
-        {
-            file.rewrite(keys, revision)?;
-        }
+        while self.write_next()? {}
         Ok(())
     }
-}
 
-/// Saves the names of the `current` keys before any of them is delivered, so that the next run can
-/// report their deletion if this one is interrupted. Returns the keys of earlier runs that are
-/// gone.
-fn note_initial_keys(file: &mut KeysFile, current: Option<&Keys>) -> Result<Keys> {
-    let mut gone = file.read_initial().unwrap_or_default();
-    let Some(current) = current else {
-        // The resync after this compaction lists all keys, but cannot tell which earlier ones are
-        // gone.
-        if gone.is_empty() {
-            return Ok(gone);
+    /// Makes the next write of a save, and returns false if none is left. The process may be killed
+    /// after any of them.
+    pub(super) fn write_next(&mut self) -> Result<bool> {
+        // After a restore, the file must still reveal it until all keys have been reported.
+        if self.awaits_initial_keys || self.is_restored {
+            return Ok(false);
         }
-        return Err(Error::failed("the history was compacted while the keys were being listed")
-            .with_reason(Reason::Compacted)
-            .hint("run the command again"));
-    };
-    gone.retain(|key| !current.contains(key));
-    file.save_initial(current, &gone)?;
-    Ok(gone)
+        let Some(cursor) = &self.cursor else {
+            return Ok(false);
+        };
+        let revision = self.position.next_revision - 1;
+        if let Some(file) = &mut self.keys_file
+            && file.extend(revision, self.saved_revision, self.keys.as_ref())?
+        {
+            return Ok(true);
+        }
+        if !self.is_saved {
+            cursor.save(&self.position)?;
+            self.saved_revision = Some(revision);
+            self.is_saved = true;
+            return Ok(true);
+        }
+        match (&mut self.keys_file, &self.keys) {
+            (Some(file), Some(keys)) => file.shrink(revision, keys),
+            _ => Ok(false),
+        }
+    }
 }
 
 /// The keys that existed at `revision`; None if that revision was compacted.

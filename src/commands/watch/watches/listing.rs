@@ -72,7 +72,7 @@ impl Watches<'_> {
                             return Err(compacted(request.revision - 1, self.is_filtered));
                         }
                         (Reported::UpTo(last), Some(tracker)) => {
-                            tracker.forget_keys_after(last.as_deref());
+                            tracker.resync_initial_keys_after(last);
                             Missing { from: request.revision, oldest: 0 }
                         }
                     }

@@ -138,7 +138,7 @@ fn resync_lists_a_restored_cluster() {
     let words = ["watch", "s/", "--prefix", "-o", "jsonl", "--cursor", cursor];
     let resync = words.into_iter().chain(["--resync"]);
     let running = Running::start(server.tool(resync.clone()));
-    wait_for("the keys", || folder.path().join("at.keys").exists());
+    wait_for("the cursor", || path.exists());
     assert_eq!(running.signal(Signal::TERM).0, 143);
     server.restart_empty();
     for key in ["s/a", "s/b", "x"] {

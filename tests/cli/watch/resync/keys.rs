@@ -127,7 +127,7 @@ fn resync_works_for_binary_keys() {
     let cursor = folder.path().join("at");
     let line = resync_watch("", &cursor);
     let running = Running::start(tool(&server, line));
-    wait_for("the keys", || folder.path().join("at.keys").exists());
+    wait_for("the cursor", || cursor.exists());
     assert_eq!(running.signal(Signal::TERM).0, 143);
     block_on(async {
         let mut kv = connection(&server, LONG).kv().await.unwrap();
@@ -157,7 +157,7 @@ fn resync_of_many_keys_takes_little_memory() {
     let cursor = folder.path().join("at");
     let line = resync_watch("n/", &cursor);
     let running = Running::start(tool(&server, line));
-    wait_for("the keys", || folder.path().join("at.keys").exists());
+    wait_for("the cursor", || cursor.exists());
     let with_keys = peak_memory(running.pid() as u32) >> 10;
     assert_eq!(running.signal(Signal::TERM).0, 143);
     write(&server, 0..many / 2, "new");

@@ -89,6 +89,11 @@ pub struct WatchArgs {
     /// After a compaction, report the gap and the changed keys, and continue
     #[arg(long, conflicts_with = "interactive")]
     resync: bool,
+    /// Let --resync run COMMAND even if it cannot report the deleted keys
+    ///
+    /// Deletions are unknown if the previous run with this --cursor did not use --resync.
+    #[arg(long, requires = "resync")]
+    force: bool,
     /// Exit with code 1 after a compaction (default)
     #[arg(long, conflicts_with_all = ["interactive", "resync"])]
     exit_on_compaction: bool,
@@ -217,6 +222,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.deadline = deadline;
     watches.reads_history = watch.rev > 0;
     watches.has_initial = args.initial;
+    watches.is_forced = args.force;
     watches.filter = args.filter.patterns();
     watches.is_filtered = is_filtered;
     watches.shows_times = args.timestamps;

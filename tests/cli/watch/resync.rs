@@ -229,7 +229,7 @@ fn cursor_at_a_compacted_revision_exits_with_1_without_resync() {
             let expected =
                 format!("revision {} was compacted; the oldest available is {now}", stopped.next);
             assert!(ended.stderr_text().contains(&expected), "{ended}");
-            assert!(ended.stderr_text().contains("hint: use --resync"), "{ended}");
+            assert!(ended.stderr_text().contains("hint: add --resync"), "{ended}");
         }
     }
 }

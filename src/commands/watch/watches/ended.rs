@@ -54,7 +54,15 @@ impl Watches<'_> {
         let hint = if self.is_filtered {
             restart
         } else {
-            format!("use --resync to list the keys, report the changes and continue, or {restart}")
+            // This run has not kept the keys, so the first resync may not know which are gone.
+            let force = if self.has_cursor() && self.has_command() {
+                ", and then needs --force once"
+            } else {
+                ""
+            };
+            format!(
+                "add --resync to continue with the changed keys (it may miss these deletions{force}), or {restart}"
+            )
         };
         Error::failed("the watch ended")
             .with_headline(format!("the watch ended, because revision {next} has been compacted"))

@@ -2,13 +2,14 @@
 
 use std::ops::ControlFlow;
 
+use etcdtool_client::base::Refusal;
 use etcdtool_client::base::error::{Reason, Stage};
 use etcdtool_client::base::process::{Signal, SpareSentinel};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{WatchNumber, WatchRequest, WatchResponse};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyFilter;
-use etcdtool_keys::watch::{Gap, Initial, Missing, Reported, Resync, Resynced};
+use etcdtool_keys::watch::{Gap, Initial, Missing, Reported, Resync, Resynced, Tracker};
 use jiff::Timestamp;
 use tokio::sync::watch;
 
@@ -81,6 +82,9 @@ impl Watches<'_> {
             let Some(tracker) = tracker else {
                 continue;
             };
+            if !first.command.is_empty() && !tracker.knows_keys() {
+                check_unknown_deletions(tracker, missing, self.is_forced, self.cx)?;
+            }
             let resync = Resync { connector, retry_policy, missing };
             let report = async |response, gap| receiver.report(response, gap).await;
             match resync.run(tracker, report).await? {
@@ -113,6 +117,26 @@ impl Watches<'_> {
         // Show the other watches' messages, which may have been held back meanwhile.
         self.show_waiting(0)
     }
+}
+
+/// Refuses a resync that cannot report deletions to a command, which gets no gap record. Without a
+/// cursor, no run could know them, so that is only a warning.
+fn check_unknown_deletions(
+    tracker: &Tracker,
+    missing: Missing,
+    is_forced: bool,
+    cx: &Context,
+) -> Result<()> {
+    let danger = format!(
+        "the command cannot get the deletions since revision {}, because the keys from before that gap are not known",
+        missing.from
+    );
+    if !tracker.has_cursor() {
+        cx.reporter().warn(&danger);
+        return Ok(());
+    }
+    let remedy = "compare the data that the command keeps with the current keys, and keep --resync in every run, so that it saves the keys";
+    Refusal::new(danger, remedy).unless_forced(is_forced, cx.reporter())
 }
 
 fn compacted(revision: i64, is_filtered: bool) -> Error {

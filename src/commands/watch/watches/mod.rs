@@ -62,6 +62,8 @@ pub(crate) struct Watches<'a> {
     pub(super) reads_history: bool,
     /// Whether `--initial` is given, which conflicts with the `--rev` that hints would suggest.
     pub(super) has_initial: bool,
+    /// `--force`.
+    pub(super) is_forced: bool,
     /// `--timestamps`.
     pub(super) shows_times: bool,
     /// With `--debounce`, the events that wait for the command. All watches use the first queue
@@ -132,6 +134,7 @@ impl<'a> Watches<'a> {
             is_filtered: false,
             reads_history: false,
             has_initial: false,
+            is_forced: false,
             shows_times: false,
             burst: None,
             deadline: Deadline::never(),

@@ -39,6 +39,30 @@ fn resync_without_its_keys_file_reports_unknown_deletes() {
 }
 
 #[test]
+fn command_gets_a_resync_without_deletions_only_with_force() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let stopped = Stopped::after(&server, &["s/gone"]);
+    std::fs::remove_file(stopped.keys()).unwrap();
+    del(&server, "s/gone");
+    put(&server, "s/new", "1");
+    compact(&server);
+    let cursor = format!("--cursor {}", stopped.cursor().display());
+    let watch =
+        |flags: &str| run(&server, &format!("watch s/ --prefix --timeout 500ms {flags} -- cat"));
+
+    let ended = watch(&cursor).expect(1);
+    assert!(ended.stderr_text().contains("needs --force once"), "{ended}");
+    for _ in 0..2 {
+        assert_eq!(watch(&format!("{cursor} --resync")).expect(5).stdout_text(), "");
+    }
+    for flags in [&format!("{cursor} --resync --force"), "--rev 2 --resync"] {
+        let done = watch(flags).expect(0);
+        assert!(done.stdout_text().contains("s/new"), "{done}");
+        assert!(done.stderr_text().contains("cannot get the deletions"), "{done}");
+    }
+}
+
+#[test]
 fn key_that_a_failed_command_has_got_is_reported_as_deleted() {
     let server = Cluster::start(&newest(), 1, &[]);
     for is_synthetic in [false, true] {

@@ -41,6 +41,7 @@ pub use cluster::startup::{is_transient, wait_for_server};
 pub use connection::backoff::Backoff;
 pub use connection::call::call_error::{CallError, Failure};
 pub use connection::call::classify::refusal;
+pub use connection::call::denied::identify_reported;
 pub use connection::call::headline;
 pub(crate) use connection::cluster_id::ExpectedCluster;
 pub use connection::cluster_id::{check_one_cluster, headers};

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use etcd_client::proto::PbHashKvResponse;
-use etcdtool_client::base::error::{Kind, Reason, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::HEALTH_KEY;
 use etcdtool_client::{Connection, Connector, Endpoint, Error};
 use schemars::JsonSchema;
@@ -86,13 +86,6 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
     // A hash needs that role, and costs nothing for a future revision. The Auth module would not
     // do, because older versions skip its checks while the alarm NOSPACE is raised.
     let error = Box::pin(hash(connection, i64::MAX)).await.err()?;
-    // etcd 3.4 and 3.5 deny a certificate whose name is no user with this text (etcd's
-    // server/auth/store.go, `ErrUserNotFound`). It has no row in the client's `refusals.rs`,
-    // because that would change the exit codes of other commands.
-    if error.reason().contains("auth: user not found") {
-        let hint = "the client certificate's common name is not an etcd user: use another certificate, or pass --user";
-        return Some(error.with_reason(Reason::PermissionDenied).hint(hint));
-    }
     if error.kind() == Kind::Refused {
         return Some(error);
     }

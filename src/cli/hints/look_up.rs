@@ -42,12 +42,6 @@ async fn with_similar_name(name: &str, error: Error, cx: &Context) -> Error {
     });
 
     let similar = match names.await {
-        // etcd has the same words for a caller whose certificate names no user.
-        Some(Err(denial))
-            if denial.kind() == Kind::Refused && denial.is(ServerError::UserNotFound) =>
-        {
-            return denial;
-        }
         Some(Ok(names)) => nearest(name, names).filter(|similar| similar != name),
         _ => None,
     };

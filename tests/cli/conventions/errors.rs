@@ -1,5 +1,6 @@
 //! Errors: message, stage, endpoint, causes and hint; never a secret.
 
+mod callers;
 mod reasons;
 
 use serde_json::Value;

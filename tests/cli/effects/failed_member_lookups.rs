@@ -44,7 +44,7 @@ fn denied_status_is_not_called_a_lost_majority() {
     let site = Site::start(&[]);
     let flags = failing(&site, "/Status", PERMISSION_DENIED, "etcdserver: permission denied");
     let add = format!("member add m2 --learner --peer-urls {} {flags}", free_url());
-    assert_ends(site.run(&add), 5, &["shows what is allowed"]);
+    assert_ends(site.run(&add), 5, &["a user that has the root role"]);
 }
 
 #[test]

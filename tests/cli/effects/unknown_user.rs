@@ -49,7 +49,6 @@ fn unknown_user_is_denied_before_any_change() {
         wait_for("a leader", || as_root("put k w").code == 0);
         assert_is_denied("member replace m3", 0);
 
-        // Other commands keep their exit code.
-        as_node("endpoint hashkv").expect(if version.at_least(&[3, 6]) { 7 } else { 1 });
+        as_node("endpoint hashkv").expect(7);
     }
 }

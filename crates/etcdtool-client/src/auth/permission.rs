@@ -7,21 +7,21 @@ use prost::encoding::{WireType, encode_key, encode_varint};
 use tonic::Status;
 
 use crate::base::deadline::Deadline;
-use crate::base::error::{Kind, Reason, ServerError, Stage};
+use crate::base::error::{Reason, ServerError};
 use crate::base::{printable, some_of};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
-use crate::connection::call::denied::{Account, Denied, DeniedUser};
+use crate::connection::call::denied::{Account, Denied, DeniedUser, Needs};
 use crate::kv::KeyRange;
-use crate::rpc::{self, FRAME_HEAD, Rpc};
+use crate::rpc::{self, Access, FRAME_HEAD, Rpc};
 use crate::{ConnectionSettings, Error};
 
 /// Maximum number of permissions that an error lists.
 const MAX_LISTED: usize = 4;
 
 impl Connection {
-    /// Adds permission and user to an error, if it is a missing permission. A client certificate
-    /// that etcd has not taken as a user becomes a denial, too. `body` is the framed request.
+    /// Adds permission and user to an error, if it is a missing permission. A caller who is no user
+    /// becomes a denial, too. `body` is the framed request.
     pub(crate) async fn explain_denial(&self, error: CallError, body: &[u8]) -> CallError {
         let Failure::Status(status) = &error.failure else {
             return error;
@@ -30,38 +30,63 @@ impl Connection {
         let is_ignored_certificate = error.is(ServerError::NoUser)
             && settings.identity.is_none()
             && settings.tls.has_certificate();
-        if is_ignored_certificate {
-            let denied = Denied {
-                status: status.clone(),
-                needs: String::new(),
-                user: None,
-                is_destination: settings.is_destination,
-            };
-            return CallError { failure: Failure::Denied(Box::new(denied)), ..error };
-        }
 
-        // Calls that need the root role report an unknown caller as "user not found", so that may
-        // be a denial too.
-        let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);
-        if !is_unknown && !error.is(ServerError::PermissionDenied) {
+        let user = if is_ignored_certificate {
+            None
+        } else if error.is(ServerError::UserNotFound) {
+            match self.is_caller_unknown(error.rpc).await {
+                Ok(true) => {}
+                Ok(false) => return error,
+                Err(failure) => {
+                    let failure = Error::from(*failure)
+                        .about("cannot tell whether the user or the caller is unknown");
+                    return CallError { failure: Failure::Local(failure), ..error };
+                }
+            }
+            DeniedUser::of(settings).map(DeniedUser::missing)
+        } else if !error.is(ServerError::PermissionDenied) {
             return error;
-        }
-        // Always look up an unknown caller, because the result decides the kind of the error.
-        let user = if self.expects_denials && !is_unknown {
-            DeniedUser::of(&self.shared.settings)
+        } else if self.expects_denials {
+            DeniedUser::of(settings)
         } else {
             self.denied_user().await
         };
-        if is_unknown && !user.as_ref().is_some_and(DeniedUser::is_missing) {
-            return error;
-        }
         let denied = Denied {
             status: status.clone(),
             needs: needs(error.rpc, body.get(FRAME_HEAD..).unwrap_or_default()),
             user,
-            is_destination: self.shared.settings.is_destination,
+            is_destination: settings.is_destination,
         };
         CallError { failure: Failure::Denied(Box::new(denied)), ..error }
+    }
+
+    /// Whether "user name not found" means the caller, whose certificate or token names no user.
+    /// etcd has the same words for the user in the request.
+    async fn is_caller_unknown(&self, refused: Rpc) -> Result<bool, Box<CallError>> {
+        if !refused.names_user() {
+            return Ok(true);
+        }
+        // A login with a password proves that the caller exists. Without any credentials, a proxy
+        // can still present a certificate, but reads skip the check, because `user add` expects them
+        // to be refused.
+        if self.has_user() || refused.access == Access::Read && !self.has_identity() {
+            return Ok(false);
+        }
+
+        let Some(live) = self.current() else {
+            let message = "the connection was closed".to_owned();
+            return Err(Box::new(CallError::local(
+                rpc::USER_LIST,
+                Failure::Lost { sent: false, message },
+            )));
+        };
+        let deadline = Deadline::after(self.command_timeout());
+        match Box::pin(live.session.ask(rpc::USER_LIST, (), live.token.value, deadline)).await {
+            Ok(()) => Ok(false),
+            Err(error) if error.is(ServerError::PermissionDenied) => Ok(false),
+            Err(error) if error.is(ServerError::UserNotFound) => Ok(true),
+            Err(error) => Err(error),
+        }
     }
 
     /// The connection's user, with its roles if the member returns them quickly.
@@ -109,31 +134,31 @@ pub(crate) fn as_operation(rpc: Rpc, message: &[u8]) -> Option<PbTxnRequestOp> {
     PbTxnRequestOp::decode(bytes.as_slice()).ok()
 }
 
-fn needs(rpc: Rpc, message: &[u8]) -> String {
+fn needs(rpc: Rpc, message: &[u8]) -> Needs {
     if rpc == rpc::LEASE_LEASES {
-        return "read the keys of all leases".to_owned();
+        return Needs::Keys("read the keys of all leases".to_owned());
     }
     if rpc == rpc::LEASE_TIME_TO_LIVE {
-        return "read all keys attached to the lease".to_owned();
+        return Needs::Keys("read all keys attached to the lease".to_owned());
     }
     if rpc.path.starts_with("/etcdserverpb.Lease/") {
-        return "write all keys attached to the lease".to_owned();
+        return Needs::Keys("write all keys attached to the lease".to_owned());
     }
     if LEADER_REQUESTS.contains(&rpc.path) {
         let election = LeaderRequest::decode(message).unwrap_or_default();
         return to_read(&KeyRange::prefix([&*election.name, b"/"].concat()));
     }
     let Some(operation) = as_operation(rpc, message) else {
-        return format!("do this: {} needs the root role", rpc.doing);
+        return Needs::RootRole(rpc.doing);
     };
 
     let mut needs = Vec::new();
     add_operation(&operation, &mut needs);
     needs.dedup();
-    match needs.as_slice() {
+    Needs::Keys(match needs.as_slice() {
         [need] => need.clone(),
         all => format!("do all of this: {}", some_of(all.iter().take(MAX_LISTED), all.len())),
-    }
+    })
 }
 
 fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
@@ -176,8 +201,8 @@ fn add_write(keys: String, reads_too: bool, needs: &mut Vec<String>) {
     }
 }
 
-pub(crate) fn to_read(range: &KeyRange) -> String {
-    format!("read {}", keys(range.key(), range.end().unwrap_or_default()))
+pub(crate) fn to_read(range: &KeyRange) -> Needs {
+    Needs::Keys(format!("read {}", keys(range.key(), range.end().unwrap_or_default())))
 }
 
 pub(crate) fn keys(key: &[u8], end: &[u8]) -> String {
@@ -210,10 +235,7 @@ pub fn denied_keys(
         user: DeniedUser::of(settings),
         is_destination: settings.is_destination,
     };
-    Error::new(Kind::Refused, failed)
-        .with_reason(Reason::PermissionDenied)
-        .cause(Stage::Authentication, endpoint, denied.reason())
-        .hint(denied.hint())
+    denied.error(failed, endpoint).with_reason(Reason::PermissionDenied)
 }
 
 #[cfg(test)]
@@ -226,7 +248,7 @@ mod tests {
         let request = LeaderRequest { name }.encode_to_vec();
         for path in LEADER_REQUESTS {
             let needed = needs(rpc::of_path(path), &request);
-            assert_eq!(needed, "read the keys with the prefix 'jobs/'");
+            assert_eq!(needed.to_string(), "read the keys with the prefix 'jobs/'");
         }
     }
 
@@ -239,7 +261,7 @@ mod tests {
             (KeyRange::from_key("a"), "read the keys from 'a' on"),
             (KeyRange::between("a", "c"), "read the keys from 'a' up to 'c'"),
         ] {
-            assert_eq!(to_read(&range), text);
+            assert_eq!(to_read(&range).to_string(), text);
         }
     }
 }

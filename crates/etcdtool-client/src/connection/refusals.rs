@@ -1,5 +1,5 @@
 //! The server's error messages. Only this file matches their text; other code checks the type, as
-//! in `error.is(ServerError::Compacted)`. The one exception is `find_root_denial`.
+//! in `error.is(ServerError::Compacted)`.
 //!
 //! Most texts are from etcd's api/v3rpc/rpctypes/error.go. A comment names the source of each other
 //! one.
@@ -26,6 +26,10 @@ pub fn majority_hint() -> Message {
         Suggestion::on_cluster("endpoint status --cluster"),
         Suggestion::local("help lost-majority")
     )
+}
+
+fn roles_hint() -> Message {
+    message!("`{}` shows what a user's roles allow", Suggestion::on_cluster("user get --detail"))
 }
 
 /// The hint for a call that a learner has refused.
@@ -72,7 +76,12 @@ const REFUSALS: &[KnownMessage] = {
     use ServerError::*;
     use Stage::{Authentication, Quorum, ServerRefusal};
     &[
-        ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what a user's roles allow", Suggestion::on_cluster("user get --detail")))))),
+        // The prefix tells a denial from the server's own failure to open a file.
+        ("etcdserver: permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(roles_hint)))),
+        // This row and the next: etcd's server/auth/store.go, for the maintenance calls of 3.4 and 3.5.
+        // They name no user, so the missing one is the caller.
+        ("auth: permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(roles_hint)))),
+        ("auth: user not found", Some(UserNotFound), Some((Refused, Authentication, Absent))),
         // etcd's server/auth/store.go, `ErrNoPasswordUser`.
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
         ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("check the user name and the password; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
@@ -156,6 +165,8 @@ mod tests {
             (Unsupported, "unknown service etcdserverpb.Auth"),
             (PermissionDenied, "etcdserver: permission denied"),
             (PermissionDenied, "rpc error: code = PermissionDenied desc = etcdserver: permission denied"),
+            (PermissionDenied, "auth: permission denied"),
+            (UserNotFound, "auth: user not found"),
             (NoUser, "etcdserver: user name is empty"),
             (InvalidToken, "etcdserver: invalid auth token"),
             (UsersChanged, "etcdserver: revision of auth store is old"),
@@ -208,6 +219,7 @@ mod tests {
         for (expected, message) in cases {
             assert_eq!(identify(message), Some(expected), "{message}");
         }
+        assert_eq!(identify("open /var/lib/etcd/member/snap/db.tmp.1: permission denied"), None);
         for row in REFUSALS {
             assert_eq!(find(row.0).map(|found| found.0), Some(row.0));
             assert!(row.1.is_none_or(|error| cases.iter().any(|case| case.0 == error)));

@@ -147,6 +147,8 @@ pub const AUTH_STATUS: Rpc =
         .since_minor(5)
         .forwarded();
 pub(crate) const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the user").forwarded();
+pub(crate) const USER_LIST: Rpc =
+    read("/etcdserverpb.Auth/UserList", "listing the users").forwarded();
 pub(crate) const USER_CHANGE_PASSWORD: Rpc =
     write("/etcdserverpb.Auth/UserChangePassword", "changing the password");
 pub(crate) const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
@@ -212,7 +214,7 @@ pub const KNOWN: &[Rpc] = &[
     AUTHENTICATE,
     write("/etcdserverpb.Auth/UserAdd", "adding the user"),
     USER_GET,
-    read("/etcdserverpb.Auth/UserList", "listing the users").forwarded(),
+    USER_LIST,
     write("/etcdserverpb.Auth/UserDelete", "deleting the user"),
     USER_CHANGE_PASSWORD,
     write("/etcdserverpb.Auth/UserGrantRole", "granting the role"),

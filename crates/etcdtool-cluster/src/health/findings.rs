@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::{Message, Suggestion, message, readable_duration};
-use etcdtool_client::identify;
+use etcdtool_client::identify_reported;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -14,10 +14,11 @@ use crate::thresholds::Severity;
 
 /// The remedy for a check that the cluster has refused for this reason.
 pub(crate) fn login_advice(reason: &str, seen: &Observation) -> &'static str {
-    match identify(reason) {
+    match identify_reported(reason) {
         Some(ServerError::WrongPassword | ServerError::NoPassword) => {
             "check the user name and password"
         }
+        Some(ServerError::UsersChanged) => "get a new token, or log in with --user",
         Some(ServerError::PermissionDenied) => "log in as a user with the root role",
         Some(ServerError::NoUser) if seen.has_client_certificate => {
             "log in with --user, or run etcd with --client-cert-auth, so that it takes the user from the client certificate"

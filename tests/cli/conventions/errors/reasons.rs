@@ -8,7 +8,7 @@ use crate::support::{
     Cluster, Program, free_url, newest, run, signal, tool, versions, wait_for, words,
 };
 
-fn json_tool(server: &Cluster, line: &str) -> Program {
+pub(super) fn json_tool(server: &Cluster, line: &str) -> Program {
     tool(server, ["-o", "json"].into_iter().chain(words(line)))
 }
 
@@ -25,8 +25,9 @@ fn assert_reasons(server: &Cluster, cases: &[(&str, &str, &str)]) {
 }
 
 /// Runs each line, and compares its exit code and its reason. The error's message must contain each
-/// of the subjects, which are separated by spaces. A `<` separates a line from its standard input.
-fn assert_failures(server: &Cluster, cases: &[(i32, &str, &str, &str)]) {
+/// of the subjects, which are separated by spaces. An empty reason stands for null. A `<` separates
+/// a line from its standard input.
+pub(super) fn assert_failures(server: &Cluster, cases: &[(i32, &str, &str, &str)]) {
     let mut wrong = Vec::new();
     for (code, reason, subjects, line) in cases {
         let (line, stdin) = line.split_once(" < ").unwrap_or((line, ""));
@@ -35,14 +36,17 @@ fn assert_failures(server: &Cluster, cases: &[(i32, &str, &str, &str)]) {
         let error: serde_json::Value = serde_json::from_str(last_line).unwrap_or_default();
         let message = error["message"].as_str().unwrap_or_default();
         let names_all = words(subjects).all(|subject| message.contains(subject));
-        if failed.code != *code || error["reason"] != *reason || !names_all {
+        if failed.code != *code
+            || error["reason"].as_str().unwrap_or_default() != *reason
+            || !names_all
+        {
             wrong.push(format!("expected {code}, {reason} and {subjects:?}: {failed}"));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-fn hint_of(server: &Cluster, line: &str) -> String {
+pub(super) fn hint_of(server: &Cluster, line: &str) -> String {
     report(&json_tool(server, line).run())["hint"].as_str().unwrap_or_default().to_owned()
 }
 
@@ -150,7 +154,14 @@ fn failures_about_users_and_logins_name_their_subject() {
             (7, "permission_denied", "'job'", "lock job --user alice:pw -- true"),
             (7, "permission_denied", "'primary'", "elect primary me --user alice:pw"),
             (7, "permission_denied", "'alice'", "get k --readable --user alice:pw"),
+            (7, "permission_denied", "'alice' 'k'", "get k --user alice:pw"),
+            (7, "permission_denied", "'alice' 'k'", "put k v --user alice:pw"),
+            (7, "permission_denied", "'alice' 'k'", "del k --user alice:pw"),
+            (7, "permission_denied", "'alice' 'k'", "watch k --rev 1 --user alice:pw"),
+            (7, "permission_denied", "'alice' prefix 'app/'", "watch app/ --prefix --user alice:pw"),
         ]);
+        let hint = hint_of(&server, "user list --user alice:pw");
+        assert!(hint.contains("root role") && !hint.contains("grant-permission"), "{hint}");
     }
 }
 

@@ -83,11 +83,10 @@ impl From<CallError> for Error {
                 Failure::Denied(denied) if lacks_user => {
                     refused(rpc, failed, endpoint, &denied.status).hint(IGNORED_CERTIFICATE)
                 }
-                Failure::Denied(denied) => Error::new(Kind::Refused, failed)
+                Failure::Denied(denied) => denied
+                    .error(&failed, endpoint)
                     .with_server_error(refusals::identify(denied.status.message()))
-                    .etcdctl_message(go_message(rpc, &denied.status))
-                    .cause(Stage::Authentication, endpoint, denied.reason())
-                    .hint(denied.hint()),
+                    .etcdctl_message(go_message(rpc, &denied.status)),
                 Failure::Unreadable(message) => unreadable(rpc.access, failed, endpoint, &message),
                 Failure::Lost { sent, message } => unanswered(rpc.access_if(sent), failed, LOST)
                     .cause(Stage::Transport, endpoint, message),

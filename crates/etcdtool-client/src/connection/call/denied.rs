@@ -1,9 +1,26 @@
 //! A missing permission, with the user who lacks it.
 
+use std::fmt;
+
 use tonic::Status;
 
-use crate::ConnectionSettings;
+use crate::base::error::{Headline, Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, message, printable};
+use crate::connection::refusals;
+use crate::{ConnectionSettings, Error};
+
+/// How the cause of a denial begins.
+const DENIED: &str = "permission denied";
+
+/// Like [`refusals::identify`], for a refusal in our own words, as in a saved report. A denial has
+/// lost etcd's prefix there.
+pub fn identify_reported(refusal: &str) -> Option<ServerError> {
+    if refusal.contains(DENIED) {
+        Some(ServerError::PermissionDenied)
+    } else {
+        refusals::identify(refusal)
+    }
+}
 
 #[derive(Clone, Debug)]
 pub struct DeniedUser {
@@ -40,12 +57,16 @@ impl DeniedUser {
         })
     }
 
+    pub(crate) fn missing(self) -> Self {
+        Self { account: Account::Missing, ..self }
+    }
+
     pub(crate) fn is_missing(&self) -> bool {
         matches!(self.account, Account::Missing)
     }
 
     /// The name, with its source and the roles in parentheses.
-    pub(super) fn description(&self) -> String {
+    fn description(&self) -> String {
         let mut details = Vec::new();
         if self.is_certificate {
             details.push("the client certificate's common name".to_owned());
@@ -67,11 +88,29 @@ impl DeniedUser {
     }
 }
 
+/// What a denied request needs.
+#[derive(Clone, Debug)]
+pub enum Needs {
+    /// A permission for keys, as in `write 'k'`.
+    Keys(String),
+    /// The root role, for an action such as "listing the users".
+    RootRole(&'static str),
+}
+
+/// The words that follow "may not".
+impl fmt::Display for Needs {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Keys(permission) => f.write_str(permission),
+            Self::RootRole(doing) => write!(f, "do this: {doing} needs the root role"),
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct Denied {
     pub status: Status,
-    /// The missing permission, as in `write 'k'`.
-    pub needs: String,
+    pub needs: Needs,
     pub user: Option<DeniedUser>,
     /// Whether the cluster is a copy's destination. The hint then suggests no commands, because
     /// they would go to the source.
@@ -79,20 +118,54 @@ pub struct Denied {
 }
 
 impl Denied {
-    pub(crate) fn reason(&self) -> String {
-        let user = match &self.user {
-            None => "the user".to_owned(),
-            Some(user) if user.is_missing() => {
-                return format!("permission denied: there is no user {}", user.description());
+    /// The user's error, with the message `failed`.
+    pub(crate) fn error(&self, failed: &str, endpoint: Option<String>) -> Error {
+        let error = Error::new(Kind::Refused, failed)
+            .cause(Stage::Authentication, endpoint, format!("{DENIED}: {}", self.reason()))
+            .hint(self.hint());
+        match (&self.user, &self.needs) {
+            (Some(user), _) if user.is_missing() => {
+                let missing_name = Some(user.name.clone());
+                error.with_headline(Headline { missing_name, ..self.reason().into() })
             }
-            Some(user) => user.description(),
-        };
-        format!("permission denied: {user} may not {}", self.needs)
+            (None, _) if self.has_unknown_token() => error.with_headline(self.reason()),
+            (Some(user), Needs::Keys(permission)) => {
+                let name = printable(user.name.as_bytes());
+                error.with_headline(format!("the user '{name}' may not {permission}"))
+            }
+            (None, Needs::Keys(_)) => error.with_headline(self.reason()),
+            (_, Needs::RootRole(_)) => error,
+        }
     }
 
-    pub(crate) fn hint(&self) -> Message {
+    /// Whether the caller is no user, and the settings do not show its name.
+    fn has_unknown_token(&self) -> bool {
+        self.user.is_none()
+            && refusals::identify(self.status.message()) == Some(ServerError::UserNotFound)
+    }
+
+    fn reason(&self) -> String {
+        match &self.user {
+            Some(user) if user.is_missing() => format!("there is no user {}", user.description()),
+            Some(user) => format!("{} may not {}", user.description(), self.needs),
+            None if self.has_unknown_token() => {
+                "the caller's token or certificate names a user that does not exist".to_owned()
+            }
+            None => format!("the user may not {}", self.needs),
+        }
+    }
+
+    fn hint(&self) -> Message {
+        let needs_root = matches!(self.needs, Needs::RootRole(_));
+        if self.is_destination && needs_root {
+            return "use a --dest-user that has the root role".into();
+        }
         if self.is_destination {
             return "use another --dest-user, or grant more access at the destination with 'role grant-permission' and 'user grant-role'".into();
+        }
+        if self.has_unknown_token() {
+            return "use the token or the certificate of an existing user, or log in with --user"
+                .into();
         }
         let as_root = |words| Suggestion::on_cluster(words).for_other_user();
         if let Some(user) = &self.user
@@ -103,6 +176,9 @@ impl Denied {
                 as_root("user add").operand(&user.name).words("--no-password"),
                 as_root("user grant-role").operand(&user.name).operand("ROLE")
             );
+        }
+        if needs_root {
+            return "log in as a user that has the root role".into();
         }
         let mut get = Suggestion::on_cluster("user get").for_same_user();
         if let Some(user) = &self.user {

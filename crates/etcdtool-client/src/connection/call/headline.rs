@@ -56,14 +56,10 @@ struct PermissionKeys {
 pub(super) fn of(error: &CallError, body: &[u8]) -> Option<Headline> {
     let refusal = error.server_error()?;
     let message = body.get(FRAME_HEAD..)?;
-    match &error.failure {
-        Failure::Status(_) => {}
-        Failure::Denied(denied) => {
-            let caller = denied.user.as_ref().filter(|user| user.is_missing())?;
-            return Some(format!("there is no user {}", caller.description()).into());
-        }
-        // The message for a proxy's refusal says whether the request was applied.
-        _ => return None,
+    // A denial has a headline of its own, and the message for a proxy's refusal says whether the
+    // request was applied.
+    if !matches!(error.failure, Failure::Status(_)) {
+        return None;
     }
 
     let (service, call) = error.rpc.path.rsplit_once('/')?;
@@ -104,10 +100,7 @@ fn of_auth(refusal: ServerError, call: &str, message: &[u8]) -> Option<Headline>
     let shown = quoted(&*name);
 
     let text = match (refusal, call) {
-        (ServerError::UserNotFound, "UserAdd" | "UserList") => return None,
-        (ServerError::UserNotFound, _) if call.starts_with("User") => {
-            return Some(missing("user", &name));
-        }
+        (ServerError::UserNotFound, _) => return Some(missing("user", &name)),
         (ServerError::RoleNotFound, "UserGrantRole") => return Some(no_role(&role_of_user()?)),
         (ServerError::RoleNotFound, _) => return Some(no_role(&name)),
         (ServerError::UserExists, _) => existing_user(&name),

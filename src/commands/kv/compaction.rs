@@ -5,7 +5,7 @@ use std::num::{IntErrorKind, ParseIntError};
 
 use clap::Args;
 use etcd_client::{CompactionOptions, GetOptions};
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::{Outcome, exit};
 use etcdtool_client::kv::CompactRequest;
 use etcdtool_client::{Connection, Error, Result};
@@ -114,7 +114,7 @@ pub(in crate::commands) async fn has_history_before(
     match kv.get("\0", Some(options)).await.map_err(Error::from) {
         Err(error) if error.is(ServerError::Compacted) => Ok(false),
         // Reading needs a permission that compacting does not, so assume that there is history.
-        Err(error) if error.kind() == Kind::Refused => Ok(true),
+        Err(error) if error.is_denial() => Ok(true),
         read => read.map(|_| true),
     }
 }

@@ -174,8 +174,10 @@ impl<'a> Observer<'a> {
 
         let is_lasting =
             error.wrong_cluster().is_some() || matches!(error.failure, Failure::Unreadable(_));
+        let awaits_new_token = error.awaits_new_token();
         let error = Error::from(error);
         match error.kind() {
+            _ if awaits_new_token => Ok(Check::Failed(error)),
             Kind::NotFound => Ok(Check::Answered(None)),
             Kind::Refused | Kind::Usage => Err(error),
             _ if is_lasting => Err(error),

@@ -28,7 +28,7 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{DialError, MAX_CLOSED};
 use crate::dial::trace::Trace;
 use crate::rpc::{self, Access, Rpc};
-use crate::{Deadline, Error, Result};
+use crate::{Deadline, Error, Identity, Result};
 
 /// The command timeout is divided by this to get the time after which a request is also sent to
 /// another member.
@@ -310,6 +310,23 @@ impl Connection {
         error.is(ServerError::UsersChanged) && (retries == 0 || !self.has_fixed_token())
             || error.server_error().is_some_and(ServerError::is_about_token)
                 && self.can_replace_token()
+    }
+
+    /// Marks a refusal for changed users as final if the settings have a JWT, which records their
+    /// revision. With any other credentials, that refusal is temporary.
+    pub(crate) fn blame_token(&self, error: CallError) -> CallError {
+        if let Failure::Status(status) = &error.failure
+            && error.is(ServerError::UsersChanged)
+            && self.is_native()
+            && let Some(Identity::Token(token)) = &self.shared.settings.identity
+            // A simple token has only two parts.
+            && token.read().expose_secret().split('.').count() == 3
+        {
+            let failure =
+                Failure::OutdatedToken { status: status.clone(), has_file: token.file().is_some() };
+            return CallError { failure, ..error };
+        }
+        error
     }
 
     /// Replaces the token of a refused call, unless another call has done so already.

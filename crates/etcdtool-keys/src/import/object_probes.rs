@@ -3,7 +3,6 @@
 
 use std::collections::HashMap;
 
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 
@@ -67,7 +66,7 @@ impl ObjectProbes {
         let policy = reading.retry_policy.unwrap_or(RetryPolicy::NEVER);
         let probe = async || has_objects(connection, folder).await;
         let is_found = match retry_unreachable(connection, policy, probe).await {
-            Err(error) if error.kind() == Kind::Refused => {
+            Err(error) if error.is_denial() => {
                 self.was_denied = true;
                 false
             }

@@ -6,7 +6,6 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{GetRequest, KeyRange, OPERATIONS, Pair};
 use etcdtool_client::{Backoff, Connection, Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
@@ -97,7 +96,7 @@ async fn dense_range(
     let range = KeyRange::between(*first, [*last, b"\0"].concat());
     let request = GetRequest::of(range.clone());
     match count_keys_with(connection.clone(), request, options).await {
-        Err(error) if error.kind() == Kind::Refused => Ok(None),
+        Err(error) if error.is_denial() => Ok(None),
         counted => {
             let most = wanted.len().saturating_mul(MAX_DENSITY) as u64;
             Ok((counted?.keys <= most).then_some(range))
@@ -177,7 +176,7 @@ async fn read_group(
             continue;
         }
 
-        if !is_too_large && error.kind() != Kind::Refused {
+        if !is_too_large && !error.is_denial() {
             return Err(error);
         }
         if group.len() > 1 {

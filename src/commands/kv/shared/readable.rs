@@ -68,7 +68,7 @@ async fn may_read(request: &GetRequest, connection: &Connection) -> Result<bool>
     match kv.get(first.range.key(), Some(first.options())).await {
         Ok(_) => Ok(true),
         Err(error) => match Error::from(error) {
-            error if error.kind() == Kind::Refused => Ok(false),
+            error if error.is_denial() => Ok(false),
             error => Err(error),
         },
     }

@@ -108,3 +108,19 @@ fn missing_user_is_not_reported_if_the_caller_cannot_be_checked() {
     let line = format!("user revoke-role bob dev --command-timeout 1s --endpoints {proxy}");
     assert_failures(&server, &[(3, "unreachable", "caller", &line)]);
 }
+
+#[test]
+#[ignore = "needs: openssl"]
+fn outdated_token_is_a_failed_login() {
+    for version in versions() {
+        let (server, token) = with_signed_token(&version, "outdated-token");
+        run(&server, "role add other --user root:pw").expect(0);
+        for line in ["get k", "get k --readable", "put k v", "watch k", "watch k --rev 1"] {
+            assert_failures(&server, &[(7, "login_failed", "", &format!("{line} {token}"))]);
+        }
+        let import = format!(r#"import - --dry-run {token} < {{"key":"k","value":"1"}}"#);
+        assert_failures(&server, &[(7, "login_failed", "", &import)]);
+        assert!(hint_of(&server, &format!("get k {token}")).contains("get a new one"));
+        run(&server, &format!("health --sample 0 {token}")).expect(7);
+    }
+}

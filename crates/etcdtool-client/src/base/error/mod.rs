@@ -436,6 +436,12 @@ impl Error {
         self.0.is_unconnected
     }
 
+    /// Whether the caller has no access. An outdated token does not show that, because a new one may
+    /// already be in its file.
+    pub fn is_denial(&self) -> bool {
+        self.0.kind == Kind::Refused && !self.is(ServerError::UsersChanged)
+    }
+
     /// Whether the TLS handshake has failed, or the user was refused.
     pub fn is_about_tls_or_login(&self) -> bool {
         self.0.kind == Kind::Refused || self.0.causes.iter().any(|it| it.stage == Stage::Tls)

@@ -48,6 +48,12 @@ pub enum Failure {
     Http(HttpStatus),
     Status(Status),
     Denied(Box<Denied>),
+    /// Users or roles have changed since the JWT in the settings was signed, so no retry can help.
+    OutdatedToken {
+        status: Status,
+        /// Whether another program could put a new token into its file.
+        has_file: bool,
+    },
 }
 
 #[derive(Clone, Debug)]
@@ -77,7 +83,9 @@ impl CallError {
 
     pub fn server_error(&self) -> Option<ServerError> {
         match &self.failure {
-            Failure::Status(status) => refusals::identify(status.message()),
+            Failure::Status(status) | Failure::OutdatedToken { status, .. } => {
+                refusals::identify(status.message())
+            }
             Failure::Denied(denied) => refusals::identify(denied.status.message()),
             Failure::Local(error) => error.server_error(),
             Failure::Http(status) if status.is_too_large() => Some(ServerError::TooLarge),
@@ -104,7 +112,7 @@ impl CallError {
     pub(crate) fn refuses_request(&self) -> bool {
         match &self.failure {
             Failure::Status(status) => refuses_request(status.code()),
-            Failure::Denied(_) => true,
+            Failure::Denied(_) | Failure::OutdatedToken { .. } => true,
             Failure::Http(status) => !status.is_failure(),
             _ => false,
         }
@@ -115,6 +123,11 @@ impl CallError {
         matches!(&self.failure, Failure::Status(_) | Failure::Unreadable(_))
             || self.refuses_request()
             || self.is(ServerError::Kine)
+    }
+
+    /// Whether the call can succeed once the token file has been renewed.
+    pub(crate) fn awaits_new_token(&self) -> bool {
+        matches!(self.failure, Failure::OutdatedToken { has_file: true, .. })
     }
 
     /// Whether the request may have been sent, and its response is missing.
@@ -213,7 +226,9 @@ impl Failure {
 
     pub(crate) fn reason(&self) -> String {
         match self {
-            Self::Status(status) => printable(status.message().as_bytes()).into_owned(),
+            Self::Status(status) | Self::OutdatedToken { status, .. } => {
+                printable(status.message().as_bytes()).into_owned()
+            }
             Self::Denied(denied) => printable(denied.status.message().as_bytes()).into_owned(),
             Self::Lost { message, .. } | Self::Unreadable(message) => message.clone(),
             Self::Dial(_) => "no endpoint could be reached".to_owned(),

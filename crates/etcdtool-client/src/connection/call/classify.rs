@@ -20,6 +20,9 @@ const LOST: &str = "the member has gone down, or the network has closed the conn
 
 const IGNORED_CERTIFICATE: &str = "authentication is on, but etcd only takes the user from a client certificate's common name when it runs with --client-cert-auth: set that flag on every member, or pass --user";
 
+const OUTDATED_TOKEN: &str =
+    "users or roles have changed since the token was issued: get a new one, or use --user";
+
 fn show_state_hint() -> Message {
     message!(
         "`{}` shows the state of the members",
@@ -87,6 +90,11 @@ impl From<CallError> for Error {
                     .error(&failed, endpoint)
                     .with_server_error(refusals::identify(denied.status.message()))
                     .etcdctl_message(go_message(rpc, &denied.status)),
+                Failure::OutdatedToken { status, .. } => Error::new(Kind::Refused, failed)
+                    .with_server_error(ServerError::UsersChanged)
+                    .with_reason(Reason::LoginFailed)
+                    .cause(Stage::Authentication, endpoint, plain(status.message()))
+                    .hint(OUTDATED_TOKEN),
                 Failure::Unreadable(message) => unreadable(rpc.access, failed, endpoint, &message),
                 Failure::Lost { sent, message } => unanswered(rpc.access_if(sent), failed, LOST)
                     .cause(Stage::Transport, endpoint, message),

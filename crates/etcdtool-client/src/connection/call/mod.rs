@@ -204,13 +204,17 @@ impl Members for Call<'_> {
                     continue;
                 }
                 Err(error) if connection.can_log_in_again(&error, log_ins) => error,
-                outcome => return outcome.inspect_err(|error| connection.warn_of(error)),
+                Err(error) => {
+                    connection.warn_of(&error);
+                    return Err(connection.blame_token(error));
+                }
+                answer => return answer,
             };
             // The first retry is immediate, also with `--retries 0`.
             if log_ins > 0 {
                 let is_allowed = connection.retries().is_none_or(|most| log_ins <= most);
                 if !is_allowed || !retry::pause_for_users(log_ins, connection.deadline).await {
-                    return Err(error);
+                    return Err(connection.blame_token(error));
                 }
             }
             log_ins += 1;

@@ -69,7 +69,7 @@ impl RetryPolicy {
         let has_no_member =
             matches!(error.failure, Failure::Dial(_)) || error.is(ServerError::Learner);
         let limit = self.limit(was_connected);
-        is_transient(error)
+        (is_transient(error) || was_connected && error.awaits_new_token())
             && (was_reached || !has_no_member)
             && limit.is_none_or(|limit| failing_for < limit)
     }
@@ -103,6 +103,7 @@ fn is_transient(error: &CallError) -> bool {
         | Failure::Local(_)
         | Failure::Deadline { .. }
         | Failure::Denied(_)
+        | Failure::OutdatedToken { .. }
         | Failure::Unreadable(_) => false,
     }
 }

@@ -106,7 +106,8 @@ impl Watcher {
 
         let is_refused = response.canceled || response.watch_id == NO_ID;
         if is_refused && self.may_log_in_again(number, &response.cancel_reason) {
-            return Err(reconnect::token_refused(&response.cancel_reason));
+            let refusal = reconnect::token_refused(&response.cancel_reason);
+            return Err(self.connection.blame_token(refusal));
         }
 
         if !is_shared {

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use etcd_client::proto::PbRangeResponse;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::RetryPolicy;
@@ -78,7 +77,7 @@ impl Cluster {
         let checkpoints = match self.read(KeyRange::prefix(CHECKPOINT_PREFIX)).await {
             // A user who may not read checkpoints cannot run a mirror that uses them, so skip the
             // check.
-            Err(error) if error.kind() == Kind::Refused => return Ok(None),
+            Err(error) if error.is_denial() => return Ok(None),
             checkpoints => checkpoints?,
         };
         Ok(checkpoints.kvs.into_iter().find_map(|kv| {

@@ -35,6 +35,8 @@ pub enum ServerError {
     /// The database has reached its quota. etcd applies the write that exceeds the quota, but still
     /// returns this error for it.
     NoSpace,
+    /// The CORRUPT alarm is raised.
+    Corrupt,
     TooLarge,
     TooManyOperations,
     TooManyRequests,

@@ -101,9 +101,14 @@ const REFUSALS: &[KnownMessage] = {
         ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("use a later revision, or omit it to read the current state")))),
         ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("use an earlier revision")))),
         ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("`{}` frees space by dropping the history; if that is not enough, delete keys first; if you have raised --quota-backend-bytes on every member, just run `{}`", Suggestion::on_cluster("space reclaim"), Suggestion::on_cluster("alarm disarm --type nospace")))))),
+        ("corrupt cluster", Some(Corrupt), Some((Failed, ServerRefusal, WithCommand(|| message!("the CORRUPT alarm is raised: `{}` shows what to do", Suggestion::on_cluster("diagnose")))))),
         ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
         // grpc-go's rpc_util.go.
         ("received message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
+        // grpc-go's server.go, for a response, which says nothing about the request.
+        ("grpc: trying to send message larger than max", None, None),
+        // grpc-go's stream.go, in the client with which etcd's proxy forwards the request.
+        ("trying to send message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, Text("the limit is the proxy's --max-send-bytes: write less at once, raise that limit, or connect to the members")))),
         ("too many operations", Some(TooManyOperations), Some((Failed, ServerRefusal, Text("the limit is the servers' --max-txn-ops (128 by default): split the transaction, or raise the limit on every member")))),
         ("not enough started members", Some(TooFewStartedMembers), Some((ConditionNotMet, Quorum, Text("first start the members that were added, or remove them")))),
         ("unhealthy cluster", Some(UnhealthyCluster), Some((ConditionNotMet, Quorum, WithCommand(|| message!("every member has to be up and connected for 5 seconds first: `{}` checks them", Suggestion::on_cluster("endpoint health --cluster")))))),
@@ -189,6 +194,8 @@ mod tests {
             (NoSpace, "etcdserver: mvcc: database space exceeded"),
             (TooLarge, "etcdserver: request is too large"),
             (TooLarge, "grpc: received message larger than max (2097153 vs. 2097152)"),
+            (TooLarge, "trying to send message larger than max (3000010 vs. 2097152)"),
+            (Corrupt, "etcdserver: corrupt cluster"),
             (TooManyOperations, "etcdserver: too many operations in txn request"),
             (TooManyRequests, "etcdserver: too many requests"),
             (UnhealthyCluster, "etcdserver: unhealthy cluster"),

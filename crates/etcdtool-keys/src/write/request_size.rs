@@ -13,7 +13,7 @@ pub(crate) const MAX_BYTES: usize = 32 << 20;
 /// An upper bound for the bytes that a write needs in a request, besides its key and value.
 const OVERHEAD: usize = 64;
 
-const RAISE_BYTES: &str = "raise the servers' --max-request-bytes, which is 1.5 MiB by default";
+const RAISE_BYTES: &str = "raise the servers' --max-request-bytes (1.5 MiB by default)";
 
 /// Whether these writes certainly fit into one request to a server with the default limit.
 pub fn fits_one_request<'a>(writes: impl Iterator<Item = Write<'a>>) -> bool {
@@ -57,15 +57,14 @@ impl RequestSize {
 
     /// Adapts the error of the transaction.
     pub(crate) fn explain(&self, error: Error, split: &str) -> Error {
+        let with_proxy = || format!("{RAISE_BYTES} and any proxy's limit");
         let remedy = match error.server_error() {
             Some(ServerError::TooManyOperations) => {
                 "raise the servers' --max-txn-ops, which is 128 by default".to_owned()
             }
-            Some(ServerError::TooLarge) => RAISE_BYTES.to_owned(),
-            // A proxy has a size limit of its own, and reports it in other words.
-            None if error.kind() == Kind::Failed && self.bytes > DEFAULT_BYTES => {
-                format!("{RAISE_BYTES}, and the size limit of any proxy")
-            }
+            Some(ServerError::TooLarge) => with_proxy(),
+            // A proxy has a size limit of its own, and may report it in other words.
+            None if error.kind() == Kind::Failed && self.bytes > DEFAULT_BYTES => with_proxy(),
             _ if error.kind() == Kind::OutcomeUnknown => {
                 return error.hint(
                     "either all changes were written or none, and they may still be applied later; --dry-run shows whether any keys differ",

@@ -1,11 +1,13 @@
 //! `reason` in a JSON error: a cause has the same word in every command.
 
+use etcd_client::{AlarmAction, AlarmType, Client};
 use rustix::process::Signal;
 use serde_json::json;
 
 use super::report;
 use crate::support::{
-    Cluster, Program, free_url, newest, run, signal, tool, versions, wait_for, words,
+    Cluster, Program, block_on, count_keys, free_url, newest, run, signal, tool, versions,
+    wait_for, words,
 };
 
 pub(super) fn json_tool(server: &Cluster, line: &str) -> Program {
@@ -283,4 +285,30 @@ fn full_database_has_no_space() {
         ("no_space", "lease grant 60", ""),
         ("no_space", "lock job -- true", ""),
     ]);
+}
+
+#[test]
+fn limit_of_the_proxy_and_corrupt_alarm_have_their_words() {
+    let version = newest();
+    let mut server = Cluster::start(&version, 1, &[]);
+    let proxy =
+        format!("--endpoints {}", server.start_proxy(&version, &["--max-send-bytes=300000"]));
+    let large = format!("put big {proxy} < {}", "x".repeat(400_000));
+    assert_failures(&server, &[(1, "too_large", "'big'", &large)]);
+    let record = |number| {
+        format!("{}\n", json!({"key": format!("p/{number}"), "value": "x".repeat(100_000)}))
+    };
+    let records: String = (0..8).map(record).collect();
+    json_tool(&server, &format!("import - {proxy}")).stdin(records).run().expect(0);
+    assert_eq!(count_keys(&server, "p/"), 8);
+
+    block_on(async {
+        let mut client = Client::connect(&server.endpoints, None).await.unwrap();
+        client.alarm(AlarmAction::Activate, AlarmType::Corrupt, None).await.unwrap();
+    });
+    assert_failures(
+        &server,
+        &[(1, "corrupt", "", "put k v"), (1, "corrupt", "", "lease grant 60")],
+    );
+    assert!(hint_of(&server, "put k v").contains("diagnose"));
 }

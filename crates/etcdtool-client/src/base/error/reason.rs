@@ -13,6 +13,8 @@ use crate::base::server_error::ServerError;
 pub enum Reason {
     /// The database has reached its quota.
     NoSpace,
+    /// The CORRUPT alarm is raised, so the cluster refuses writes.
+    Corrupt,
     /// The revision has been compacted.
     Compacted,
     /// The revision does not exist yet.
@@ -64,6 +66,7 @@ impl Reason {
     pub(super) fn of(error: ServerError) -> Option<Self> {
         match error {
             ServerError::NoSpace => Some(Self::NoSpace),
+            ServerError::Corrupt => Some(Self::Corrupt),
             ServerError::Compacted => Some(Self::Compacted),
             ServerError::FutureRevision => Some(Self::FutureRevision),
             ServerError::UserExists

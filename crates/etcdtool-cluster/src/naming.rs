@@ -6,6 +6,12 @@ use etcdtool_client::base::golang::integer::{hex_digits, hex_form};
 use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
 
+pub(crate) const HIDDEN: &str = "the endpoint is etcd's gRPC proxy, which hides the members";
+pub(crate) const HIDDEN_HINT: &str = "set --endpoints to the addresses of the members";
+
+/// An ID has up to 16 hex digits. A much shorter word, such as `db1`, can just as well be a name.
+const MIN_ID_DIGITS: usize = 12;
+
 /// The names of the members behind a list of endpoints, in its order. Several members can have the
 /// same endpoint.
 #[derive(Clone, Debug, Default)]
@@ -32,19 +38,33 @@ pub fn find<'a>(members: &'a [PbMember], text: &str) -> Result<&'a PbMember> {
     let shown = printable(text.as_bytes());
     match found.as_slice() {
         [member] => Ok(member),
+        // The proxy lists only itself, with a client URL but without an ID.
+        [] if members.iter().any(|it| it.id == 0 && !it.client_ur_ls.is_empty()) => {
+            Err(hidden_by_proxy())
+        }
         [] => {
             let message = format!("no member has the ID or name '{shown}'");
             let mut hint = format!("the members are {}", list(members));
             if members.iter().any(|member| text.parse() == Ok(member.id)) {
                 hint += &hex_form(text);
             }
-            Err(Error::new(Kind::NotFound, message).with_reason(Reason::MemberNotFound).hint(hint))
+            // A member that has not started may be about to get this name.
+            let is_name = !text.contains("://") && (id.is_none() || text.len() < MIN_ID_DIGITS);
+            let has_unstarted =
+                members.iter().any(|it| it.name.is_empty() && !it.peer_ur_ls.is_empty());
+            let reason = (!is_name || !has_unstarted).then_some(Reason::MemberNotFound);
+            Err(Error::new(Kind::NotFound, message).with_reason(reason).hint(hint))
         }
         several => {
             let hint = format!("use the ID: {}", list(several.iter().copied()));
             Err(Error::usage(format!("several members are named '{shown}'")).hint(hint))
         }
     }
+}
+
+/// The error for any member behind the proxy. It has no reason, because the member may well exist.
+pub(crate) fn hidden_by_proxy() -> Error {
+    Error::new(Kind::NotFound, HIDDEN).hint(HIDDEN_HINT)
 }
 
 /// A member ID in hex, with or without `0x`.

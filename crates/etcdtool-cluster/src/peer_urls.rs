@@ -3,7 +3,7 @@
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::Reason;
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::base::{Suggestion, exit, message};
+use etcdtool_client::base::{Suggestion, exit, message, printable};
 use etcdtool_client::{Error, Result};
 
 use crate::naming;
@@ -19,11 +19,23 @@ pub fn parse(list: &str) -> Result<Vec<String>> {
     let urls = list.split(',').map(|url| match mistake(url.trim()) {
         None => Ok(url.to_owned()),
         Some(mistake) => Err(Error::usage(format!("--peer-urls: {mistake}"))
-            .hint("use URLs like http://10.0.0.4:2380, separated by commas")
+            .hint(advice_for(url.trim()))
             .etcdctl_message(mistake)
             .etcdctl_code(exit::etcdctl::ERROR)),
     });
     urls.collect()
+}
+
+/// The hint for an invalid URL, with the corrected one if only its scheme is missing.
+fn advice_for(url: &str) -> String {
+    let corrected = format!("http://{url}");
+    if url.contains("://") || mistake(&corrected).is_some() {
+        return "use URLs like http://10.0.0.4:2380, separated by commas".to_owned();
+    }
+    format!(
+        "write {}, or begin with https:// if the members use TLS",
+        printable(corrected.as_bytes())
+    )
 }
 
 /// Whether the member has exactly these peer URLs.

@@ -204,6 +204,8 @@ impl Output for MoveLeaderOutput {
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         match format {
+            // etcdctl reports a transfer even to the current leader, but has no --away-from.
+            WriteOut::Simple if self.follower.is_some() => self.plain(out),
             WriteOut::Simple => {
                 let from = self.from.id;
                 let to = self.to.id;

@@ -101,6 +101,8 @@ fn away_from_moves_the_leadership_only_if_the_member_leads() {
     };
     run(&cluster, "move-leader m2").expect(0);
     assert!(!moves("m1"));
+    let simple = run(&cluster, "move-leader --away-from m1 -w simple").expect(0);
+    assert!(simple.stdout_text().starts_with("Leadership is at "), "{simple}");
     assert_eq!(leader(&cluster), "m2");
     assert!(moves("m2"));
     assert_ne!(leader(&cluster), "m2");

@@ -313,5 +313,5 @@ fn wrong_password_is_not_called_a_member_that_does_not_respond() {
 
     let with_dead = format!("defrag --endpoints {},{}", server.endpoints[0], free_url());
     let both = defrag(&with_dead).expect(7);
-    assert!(both.stderr_text().contains("not all members are responding"), "{both}");
+    assert!(both.stderr_text().contains("error: no response from "), "{both}");
 }

@@ -16,7 +16,7 @@ pub use self::places::{client_urls, endpoints, endpoints_of_members};
 use self::presence::Connections;
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
-use etcdtool_client::base::error::{Kind, Reason};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
@@ -294,9 +294,7 @@ impl Survey {
     /// Finds a member by ID or name.
     pub fn find(&self, text: &str) -> Result<&MemberStatus> {
         if self.behind_proxy.is_some() {
-            let error =
-                Error::new(Kind::NotFound, places::HIDDEN).with_reason(Reason::MemberNotFound);
-            return Err(error.hint(places::HIDDEN_HINT));
+            return Err(naming::hidden_by_proxy());
         }
         let members: Vec<_> = self.members.iter().map(|it| it.member.clone()).collect();
         let id = naming::find(&members, text)?.id;

@@ -9,8 +9,8 @@ use etcdtool_client::{Connector, Endpoint, Error, MemberId, Result};
 
 use super::{MemberStatus, Presence, Survey};
 
-pub(super) const HIDDEN: &str = "the endpoint is etcd's gRPC proxy, which hides the members";
-pub(super) const HIDDEN_HINT: &str = "set --endpoints to the addresses of the members";
+use crate::naming::{HIDDEN, HIDDEN_HINT};
+
 /// The beginning of the error for a member at whose address another cluster responds. Saved reports
 /// have only this text, so `diagnose` searches for it.
 pub(crate) const OTHER_CLUSTER: &str = "a member of another cluster";

@@ -117,8 +117,13 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     let is_denied = targets.failed.iter().all(|(_, error)| error.kind() == Kind::Refused);
-    let problem =
-        if is_denied { "a member denied access" } else { "not all members are responding" };
+    let problem = if is_denied {
+        "a member denied access".to_owned()
+    } else {
+        let silent = targets.failed.iter().filter(|(_, error)| error.kind() != Kind::Refused);
+        let names = Vec::from_iter(silent.map(|(name, _)| name.as_str())).join(", ");
+        format!("no response from {names}")
+    };
     let consequence = if args.dry_run { "" } else { ": none was defragmented" };
     let failure = no_answer(&targets, &format!("{problem}{consequence}"));
     let has_response = !targets.members.is_empty();

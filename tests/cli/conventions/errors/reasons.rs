@@ -180,6 +180,7 @@ fn failures_of_a_cluster_have_their_words() {
         (5, "blocked", "m3", "move-leader m3"),
         (5, "blocked", "m4", &format!("member add m4 --peer-urls {}", free_url())),
         (5, "blocked", "", "downgrade enable 3.6"),
+        (6, "", "m3", "defrag --cluster"),
     ]);
 
     signal(cluster.pids[1], Signal::KILL);
@@ -311,4 +312,26 @@ fn limit_of_the_proxy_and_corrupt_alarm_have_their_words() {
         &[(1, "corrupt", "", "put k v"), (1, "corrupt", "", "lease grant 60")],
     );
     assert!(hint_of(&server, "put k v").contains("diagnose"));
+    // This alarm has the member ID 0, like the proxy in its own list.
+    assert_failures(&server, &[(4, "member_not_found", "'m9'", "alarm disarm --member m9")]);
+}
+
+#[test]
+fn member_that_may_exist_is_not_reported_as_not_found() {
+    let version = newest();
+    let mut server = Cluster::start(&version, 1, &[]);
+    run(&server, &format!("member add db2 --learner --peer-urls {}", free_url())).expect(0);
+    let proxy = format!("--endpoints {}", server.start_proxy(&version, &[]));
+    #[rustfmt::skip]
+    assert_failures(&server, &[
+        (4, "", "'db2'", "member remove db2"),
+        (4, "member_not_found", "", "member remove 1234567890abcdef"),
+        (4, "member_not_found", "", "member remove http://127.0.0.1:1"),
+        (4, "", "proxy", &format!("member remove m1 {proxy}")),
+        (4, "", "proxy", &format!("alarm disarm --member m1 {proxy}")),
+    ]);
+    assert!(
+        hint_of(&server, "member add m3 --peer-urls 10.0.0.4:2390")
+            .contains("http://10.0.0.4:2390")
+    );
 }

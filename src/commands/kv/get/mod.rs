@@ -361,9 +361,9 @@ async fn report_missing(
     let each = args.keys.each();
     let count = usize::try_from(found(request, scan)).unwrap_or(usize::MAX);
     if count < each.len() {
-        let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
+        let message = missing::some_of_each(count, &each, scan.ranges_with_keys());
         if args.requires_each() {
-            return Err(Error::new(Kind::NotFound, message).with_reason(Reason::KeyNotFound));
+            return Err(not_found(message, each.len(), scan));
         }
         cx.reporter().status(&message);
         return Ok(Outcome::DONE);
@@ -371,11 +371,10 @@ async fn report_missing(
 
     let none = count == 0;
     if none && args.exit_code {
-        let message = missing::nothing_in(&request.range);
-        return Err(Error::new(Kind::NotFound, message).with_reason(Reason::KeyNotFound));
+        return Err(not_found(missing::nothing_found(&request.range, scan), 1, scan));
     }
     if none && printer.audience().is_person() {
-        cx.reporter().status(&missing::nothing_in(&request.range));
+        cx.reporter().status(&missing::nothing_found(&request.range, scan));
         missing::mention_double_star(&args.filter, cx);
         missing::mention_prefix(source.clone(), request, cx).await;
     }
@@ -390,6 +389,13 @@ async fn report_missing(
         printer.note(&limit_note(args, request, scan))?;
     }
     Ok(Outcome::DONE)
+}
+
+/// The error for a result with fewer keys than `wanted`. It has no reason if enough keys exist, and
+/// only their values or revisions have ruled them out.
+fn not_found(message: String, wanted: usize, scan: &Scan) -> Error {
+    let is_missing = usize::try_from(scan.candidates()).is_ok_and(|existing| existing < wanted);
+    Error::new(Kind::NotFound, message).with_reason(is_missing.then_some(Reason::KeyNotFound))
 }
 
 /// The note for a result from which `--limit` has left out keys.

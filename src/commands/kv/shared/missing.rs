@@ -1,11 +1,14 @@
 //! Notes that are printed on stderr if no key was found.
 
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::{counted, printable, some_of};
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_keys::{KeySource, count_keys};
+use etcdtool_keys::{KeySource, Scan, count_keys};
 
 use crate::settings::context::Context;
 use crate::settings::options::FilterOptions;
+
+/// How many missing keys a message names.
+const MAX_NAMED: usize = 10;
 
 /// Suggests `--prefix` if the missing key has other keys below it, like a directory. `request` is
 /// the read of the missing key.
@@ -102,8 +105,37 @@ pub(crate) fn mention_double_star(filter: &FilterOptions, cx: &Context) {
 /// The message for a key or a range that was not found.
 pub(crate) fn nothing_in(range: &KeyRange) -> String {
     if range.is_single() {
-        format!("no such key: '{}'", printable(range.key()))
-    } else {
-        "no such keys".to_owned()
+        return format!("no such key: '{}'", printable(range.key()));
     }
+    format!("no such keys{}", with_prefix(range))
+}
+
+/// The message for a finished scan without a result, which may have rejected existing keys.
+pub(crate) fn nothing_found(range: &KeyRange, scan: &Scan) -> String {
+    if !scan.ranges_with_keys().contains(&true) {
+        nothing_in(range)
+    } else if range.is_single() {
+        format!("'{}' exists, but does not match the filters", printable(range.key()))
+    } else {
+        format!("no key{} matches the filters", with_prefix(range))
+    }
+}
+
+/// Names the range if it is a prefix.
+fn with_prefix(range: &KeyRange) -> String {
+    if range.is_whole_keyspace() || *range != KeyRange::prefix(range.key()) {
+        return String::new();
+    }
+    format!(" with the prefix '{}'", printable(range.key()))
+}
+
+/// The message if `get --each` has found only some of the `keys`. It names those that do not exist.
+pub(crate) fn some_of_each(found: usize, keys: &[Vec<u8>], exists: &[bool]) -> String {
+    let count = format!("found only {found} of {}", counted(keys.len(), "key", "keys"));
+    let missing = Vec::from_iter(keys.iter().zip(exists).filter(|(_, exists)| !**exists));
+    if missing.is_empty() {
+        return format!("{count}; the others do not match the filters");
+    }
+    let names = missing.iter().take(MAX_NAMED).map(|(key, _)| format!("'{}'", printable(key)));
+    format!("{count}; missing: {}", some_of(names, missing.len()))
 }

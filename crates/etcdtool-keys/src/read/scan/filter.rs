@@ -28,8 +28,15 @@ impl KeyFilter {
     }
 
     pub fn accepts(&self, pair: &Pair<'_>) -> bool {
-        self.key.as_ref().is_none_or(|it| it.matches(pair.key))
-            && self.value.as_ref().is_none_or(|it| it.matches(pair.value))
+        self.accepts_name(pair.key) && self.accepts_content(pair)
+    }
+
+    fn accepts_name(&self, key: &[u8]) -> bool {
+        self.key.as_ref().is_none_or(|it| it.matches(key))
+    }
+
+    fn accepts_content(&self, pair: &Pair<'_>) -> bool {
+        self.value.as_ref().is_none_or(|it| it.matches(pair.value))
             && !(self.skips_leased && pair.lease != 0)
     }
 }
@@ -38,6 +45,8 @@ pub(super) struct Filter {
     patterns: KeyFilter,
     /// The maximum number of keys to return; 0 for no limit.
     limit: usize,
+    /// The number of keys whose names did not match.
+    other_names: i64,
 }
 
 impl Scan {
@@ -48,8 +57,15 @@ impl Scan {
         self.filter = (!patterns.is_empty()).then(|| Filter {
             patterns: patterns.clone(),
             limit: usize::try_from(limit).unwrap_or_default(),
+            other_names: 0,
         });
         self
+    }
+
+    /// The number of existing keys that may have a wanted name, even if their values or revisions
+    /// have ruled them out. Only valid after the last key.
+    pub fn candidates(&self) -> i64 {
+        self.summary.count - self.filter.as_ref().map_or(0, |filter| filter.other_names)
     }
 
     /// Shows a progress bar on a terminal until the last key, if the scan is
@@ -69,13 +85,17 @@ impl Scan {
     }
 
     pub(super) fn filter(&mut self, chunk: Chunk) -> Result<Chunk> {
-        let Some(Filter { patterns, limit }) = &self.filter else {
+        let Some(Filter { patterns, limit, other_names }) = &mut self.filter else {
             return Ok(chunk);
         };
         let mut keys = self.keys;
         let mut more = false;
         let accepted = chunk.retain(|pair| {
-            if more || !patterns.accepts(pair) {
+            if !patterns.accepts_name(pair.key) {
+                *other_names += 1;
+                return false;
+            }
+            if more || !patterns.accepts_content(pair) {
                 return false;
             }
             more = *limit > 0 && keys >= *limit;

@@ -96,6 +96,8 @@ pub struct Scan {
     header: PbResponseHeader,
     summary: RangeSummary,
     keys: usize,
+    /// Whether each finished range has any key, regardless of filters and revision bounds.
+    has_keys: Vec<bool>,
     is_over: bool,
     filter: Option<Filter>,
     progress: Option<SearchProgress>,
@@ -149,6 +151,7 @@ impl Scan {
             header: PbResponseHeader::default(),
             summary: RangeSummary::default(),
             keys: 0,
+            has_keys: Vec::new(),
             is_over: false,
             filter: None,
             progress: None,
@@ -236,6 +239,7 @@ impl Scan {
                     }
                 }
                 Part::End(summary) => {
+                    self.has_keys.push(summary.count > 0);
                     self.summary.count += summary.count;
                     self.summary.more |= summary.more;
                     self.is_over = !self.continue_with_next().await?;
@@ -273,6 +277,12 @@ impl Scan {
             return i64::try_from(self.keys).unwrap_or(i64::MAX);
         }
         self.summary.count
+    }
+
+    /// Whether each range has any key, regardless of filters and revision bounds. Only valid after
+    /// the last key.
+    pub fn ranges_with_keys(&self) -> &[bool] {
+        &self.has_keys
     }
 
     /// Whether the limit has left out keys. Known after the last key.

@@ -198,7 +198,9 @@ pub(crate) async fn revoke(
             Ok(done.on_terminal(format!("revoked the permission on {described} from role {role}")))
         }
         Err(error) if error.kind() == Kind::NotFound => {
-            match revocations(&mut auth, role, &written_key).await {
+            match revocations(&mut auth, role, &written_key, &KeyRange::between(keys.key, keys.end))
+                .await
+            {
                 Some(hint) => Err(error.hint(hint)),
                 None => Err(error),
             }
@@ -207,9 +209,17 @@ pub(crate) async fn revoke(
     }
 }
 
-/// Suggests a revoke command for each permission that starts at the key `written`, or that
-/// `role get` displays as `written`.
-async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Option<Message> {
+/// How many permissions a hint lists.
+const MAX_SUGGESTED: usize = 5;
+
+/// Suggests a revoke command for each permission that overlaps the `wanted` range, starts at the
+/// key `written`, or that `role get` displays as `written`.
+async fn revocations(
+    auth: &mut AuthClient,
+    role: &str,
+    written: &[u8],
+    wanted: &KeyRange,
+) -> Option<Message> {
     let granted = auth.role_get(role).await.ok()?.permissions();
     let mut commands = Vec::new();
     for permission in &granted {
@@ -218,7 +228,7 @@ async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Optio
         let scope = Scope::of(key, end);
         let is_shown = scope.describe(key, end).as_bytes() == written;
         let is_meant = is_shown || key == written || Some(key) == written.strip_suffix(b"*");
-        if !is_meant {
+        if !is_meant && KeyRange::between(key, end).common(wanted).is_none() {
             continue;
         }
         let command = Suggestion::on_cluster("role revoke-permission").operand(role);
@@ -230,6 +240,11 @@ async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Optio
             Scope::Range => command.operand(key).operand(end),
         };
         commands.push(message!("`{}` revokes {}", command, scope.describe(key, end)));
+    }
+    if commands.len() > MAX_SUGGESTED {
+        commands.truncate(MAX_SUGGESTED);
+        let all = Suggestion::on_cluster("role get").operand(role);
+        commands.push(message!("`{}` shows the others", all));
     }
     (!commands.is_empty()).then(|| Message::join(commands, "; "))
 }

@@ -217,11 +217,12 @@ impl AddArgs {
     }
 
     fn name(&self) -> Result<&str> {
-        match self.split() {
-            Some(("", _)) => Err(Error::usage("empty user name is not allowed")),
-            Some((name, _)) => Ok(name),
-            None => Ok(self.name.expose_secret()),
+        let name = self.split().map_or(self.name.expose_secret(), |(name, _)| name);
+        // etcd's refusal of an empty name is the same as for a missing login.
+        if name.is_empty() {
+            return Err(Error::usage("empty user name is not allowed"));
         }
+        Ok(name)
     }
 
     /// Gets the new user's password from the command line, a file, stdin or a prompt. Returns

@@ -144,7 +144,13 @@ fn failures_about_users_and_logins_name_their_subject() {
             (1, "already_exists", "'alice'", "user add alice:pw"),
             (1, "already_exists", "'alice'", "user add alice:pw --role readers"),
             (1, "already_exists", "'readers'", "role add readers"),
+            (2, "", "empty", "user add '' --no-password"),
+            (2, "", "empty", "user add '' --no-password --dry-run"),
         ]);
+        run(&server, "role grant-permission readers read app/ --prefix").expect(0);
+        let narrower = "role revoke-permission readers app/secret/ --prefix";
+        assert_failures(&server, &[(4, "not_granted", "exactly 'app/secret/'", narrower)]);
+        assert!(hint_of(&server, narrower).contains("readers app/ --prefix`"));
         assert!(hint_of(&server, "user get alise").contains("'alice'"));
         assert!(hint_of(&server, "role delete reader").contains("'readers'"));
         assert!(hint_of(&server, "role delete zzz").contains("role list"));

@@ -112,7 +112,7 @@ fn of_auth(refusal: ServerError, call: &str, message: &[u8]) -> Option<Headline>
         (ServerError::PermissionNotGranted, _) => {
             let request = decode::<PermissionKeys>(message)?;
             let keys = keys(&request.key, &request.range_end);
-            format!("the role {shown} has no permission for {keys}")
+            format!("the role {shown} has no permission with exactly this range: {keys}")
         }
         (ServerError::InvalidAuthChange, "UserDelete") => format!("cannot delete the user {shown}"),
         (ServerError::InvalidAuthChange, "RoleDelete") => format!("cannot delete the role {shown}"),

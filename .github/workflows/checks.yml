@@ -1,5 +1,5 @@
-# The steps of .ci/run as parallel jobs, and a check that the program compiles on Windows and macOS. A release adds
-# `make test-full`.
+# The steps of .ci/run as parallel jobs, `make test-plain`, and a check that the program compiles on Windows and macOS. A release
+# adds `make test-full`.
 name: checks
 on:
   push:

@@ -30,7 +30,8 @@ fn recipes_for_apisix_and_patroni_leave_the_programs_own_keys_alone() {
     }
     // A key that exists before Patroni's first start would make it skip its bootstrap settings.
     write_files(&section("deploy", "Patroni"), &checkout.path(""));
-    shell(&checkout.path(""), &recipe("Patroni")).at(&cluster).run().expect(4);
+    let script = format!("set -e\n{}\necho deployed", recipe("Patroni"));
+    shell(&checkout.path(""), &script).at(&cluster).run().expect(4);
     put(&cluster, "/service/shop/config", r#"{"pause":true}"#);
     for program in ["APISIX", "Patroni"] {
         follow_recipe(program, &checkout, &cluster);

@@ -42,7 +42,7 @@ Examples:
   etcdtool watch jobs/ --prefix --timeout 30s      # then exits
   etcdtool watch jobs/ --prefix --timestamps -o jsonl >> events.log
   etcdtool watch config --rev 4711 -o jsonl        # from that revision on
-  etcdtool watch config -- sh -c 'systemctl reload app'
+  etcdtool watch config -- sh -c 'systemctl reload app || true'
   etcdtool watch config/ --prefix --debounce 1s -- systemctl reload app
   etcdtool watch jobs/ users/ --prefix -- jq -r .kv.key
   etcdtool watch -i                                # then: watch jobs/ --prefix
@@ -60,6 +60,8 @@ one event at a time. With --debounce, it runs once per burst of events, and at t
 times DURATION or 8 MiB of events. Standard input then has all the events, and the variables
 describe the last one. After a signal, a running COMMAND has 10 seconds to exit. With a COMMAND, the
 events are printed only if -o or -w is given.
+
+If COMMAND fails, the watch ends with its exit code. To keep watching, add `|| true`, as above.
 
 If a member fails, a running watch switches to another one without losing or repeating events, and
 waits if none is reachable. If no member is reachable at the start, the watch fails.";

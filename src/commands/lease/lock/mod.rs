@@ -72,14 +72,8 @@ pub struct LockArgs {
     renew: bool,
     /// Release a detached lock, or break a stuck one
     ///
-    /// To break a stuck lock, run `etcdtool lock NAME --status`. The first row shows the holder's
-    /// key, which is also its token. Stop the holder if it is still running. If it has crashed, the
-    /// lock expires after the TTL shown. To free it now, run `etcdtool lock --release KEY`. This
-    /// revokes the holder's lease and deletes all keys attached to it, so the next waiting client
-    /// gets the lock immediately. If the holder is still running under `etcdtool lock`, its command
-    /// is terminated and it exits with code 8; a detached holder or another program may carry on
-    /// without the lock. A key whose TTL is "none" has no lease and is probably data, so --release
-    /// rejects it: use another lock name, or delete the key if you do not need it.
+    /// To break a stuck lock, stop its holder, and pass the key that --status shows for it.
+    /// `etcdtool help leases` has the steps and their risks.
     #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach"])]
     release: bool,
     /// Show the holder and the waiting clients; exit with code 4 if it is not held

@@ -249,10 +249,13 @@ fn of_lease(command: &LeaseCommand) -> Description {
 }
 
 fn of_member(command: &MemberCommand) -> Description {
-    use MemberCommand::{Add, List, Promote, Recover, Remove, Replace, SetAside, Update};
+    use MemberCommand::{Add, CanStop, List, Promote, Recover, Remove, Replace, SetAside, Update};
     match command {
         Add(_) | Remove(_) | Replace(_) | Update(_) | Promote(_) => PROMPTING,
         SetAside(_) | List(_) => on(Cluster, NeedsNoReader),
+        CanStop(args) => {
+            Description { own_wait: args.wait_timeout(), ..on(Cluster, NeedsNoReader) }
+        }
         Recover(_) => Description {
             may_connect: true,
             warning_without_tunnel: Some("cannot check whether the old members are running"),

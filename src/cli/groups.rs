@@ -85,6 +85,7 @@ pub(super) const GROUPS: &[(&str, &[Row])] = &[
             sub("update", Both, &[]),
             sub("list", Both, &[Reads]).aliases(&["ls"]),
             sub("promote", Both, &[]),
+            sub("can-stop", Ours, &[Reads]),
         ]),
         top("move-leader", Both, &[], move_leader::MoveLeaderArgs::augment_args),
         top("upgrade", Ours, &[], UpgradeCommand::augment_subcommands).with(&[

@@ -18,6 +18,7 @@ use crate::commands::auth::user::output::{UserGetOutput, UserListOutput};
 use crate::commands::cluster::downgrade::output::DowngradeOutput;
 use crate::commands::cluster::downgrade::status::DowngradeStatusOutput;
 use crate::commands::cluster::member::add::MemberAddOutput;
+use crate::commands::cluster::member::can_stop::CanStopOutput;
 use crate::commands::cluster::member::output::{MemberChangeOutput, MemberListOutput};
 use crate::commands::cluster::member::plan::PlanDocument;
 use crate::commands::cluster::member::recover::output::MemberRecoverOutput;
@@ -139,6 +140,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("member-remove", of::<MemberChangeOutput>()),
         ("member-recover", of::<MemberRecoverOutput>()),
         ("member-set-aside", of::<SetAsideOutput>()),
+        ("member-can-stop", of::<CanStopOutput>()),
         ("member-plan", of::<PlanDocument<'_>>()),
         ("move-leader", of::<MoveLeaderOutput>()),
         ("downgrade", of::<DowngradeOutput>()),

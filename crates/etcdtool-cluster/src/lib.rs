@@ -5,11 +5,12 @@
 //! from those measurements and from a member's [`logs`]. [`corruption`] finds the damaged member
 //! during the alarm CORRUPT.
 //!
-//! [`plan`] and [`quorum`] predict what a change of the members does to the quorum. [`join`]
-//! decides how a machine replaces a member, and [`recovery`] rebuilds a cluster that has lost its
-//! majority from a *survivor*, a member whose files are left. [`write_check`] checks whether the
-//! cluster has the writes in a stopped member's files. [`in_place`] swaps the contents of a data
-//! directory. [`settings`] reads etcd's flags from a file or a process.
+//! [`plan`] and [`quorum`] predict what a change of the members does to the quorum, and
+//! [`stopping`] whether the quorum survives a restart. [`join`] decides how a machine replaces a
+//! member, and [`recovery`] rebuilds a cluster that has lost its majority from a *survivor*, a
+//! member whose files are left. [`write_check`] checks whether the cluster has the writes in a
+//! stopped member's files. [`in_place`] swaps the contents of a data directory. [`settings`] reads
+//! etcd's flags from a file or a process.
 //!
 //! [`playground`] runs local clusters of real members, for users and for the tests.
 //!
@@ -47,6 +48,7 @@ pub mod quota;
 pub mod recovery;
 pub mod set_aside;
 pub mod settings;
+pub mod stopping;
 mod survey;
 mod synced_rename;
 pub mod thresholds;

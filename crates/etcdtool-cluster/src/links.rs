@@ -11,6 +11,7 @@ use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
+use crate::Id;
 use crate::metrics::{Sample, label};
 
 /// This metric can only show that a connection is closed, because it stays 1 for a frozen member:
@@ -45,6 +46,21 @@ impl Links {
             }
         }
         Some(Self { connected, has_two_samples: first.is_some() })
+    }
+
+    /// Whether the member has opened a connection to `peer`.
+    pub(crate) fn reaches(&self, peer: Id) -> bool {
+        self.connected.contains(&peer.to_string())
+    }
+}
+
+/// Whether two members can talk to each other, given whether each has a connection to the other.
+/// One direction is enough. `None` means unknown.
+pub(crate) fn are_linked(there: Option<bool>, back: Option<bool>) -> Option<bool> {
+    match (there, back) {
+        (Some(true), _) | (_, Some(true)) => Some(true),
+        (Some(false), Some(false)) => Some(false),
+        _ => None,
     }
 }
 

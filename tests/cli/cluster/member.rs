@@ -1,6 +1,7 @@
 //! `member list`.
 
 mod add;
+mod can_stop;
 mod changes;
 mod corrupt;
 mod join;

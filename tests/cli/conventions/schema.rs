@@ -110,6 +110,7 @@ fn json_output_matches_its_schemas() {
         check_output(server, "lease-list", &["lease", "list"], "");
         check_output(server, "lease-revoke", &["lease", "revoke", "5c4e3a"], "");
         check_output(server, "member-list", &["member", "list"], "");
+        check_output(server, "member-can-stop", &["member", "can-stop", "m1"], "");
         let add = ["member", "add", "m2", "--peer-urls", "http://127.0.0.1:1", "--learner"];
         check_output(server, "member-plan", &[&add[..], &["--dry-run"]].concat(), "");
         check_output(server, "member-remove", &["member", "promote", "m1"], "");

@@ -69,7 +69,7 @@ const OTHERS: &str = "
     get, ls, tree, count, du, edit, del, txn, copy, rename, history, revert, undelete, export,
     import, apply, diff, compaction, lease grant, lease revoke, lease timetolive, lease list, member add,
     member remove, member replace, member recover, member set-aside, member update, member list,
-    member promote, move-leader, upgrade check, downgrade status, downgrade validate,
+    member promote, member can-stop, move-leader, upgrade check, downgrade status, downgrade validate,
     downgrade enable, downgrade cancel, auth enable, auth disable, auth status, auth can-i,
     auth who-can, auth export, auth apply, auth forget, user add, user delete, user get, user list,
     user passwd, user grant-role, user revoke-role, role add, role delete, role get, role list,

@@ -6,7 +6,7 @@ use etcdtool_client::base::Suggestion;
 use super::check::Check;
 use super::findings::{Finding, Level};
 use super::observation::{Member, Observation, count_quorum};
-use crate::links::Links;
+use crate::links::{Links, are_linked};
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
@@ -46,7 +46,7 @@ pub(crate) fn has_lasted(member: &Member) -> bool {
 
 /// Whether `from` has a connection to `to`; `None` if that is unknown.
 pub(super) fn connects(from: &Member, to: &Member) -> Option<bool> {
-    Some(links(from)?.connected.contains(&to.id.to_string()))
+    Some(links(from)?.reaches(to.id))
 }
 
 /// The pairs of voters that have no connection in either direction.
@@ -57,7 +57,7 @@ pub(crate) fn unlinked_voters(members: &[Member]) -> Vec<[&Member; 2]> {
     let mut pairs = Vec::new();
     for (index, &one) in voters.iter().enumerate() {
         for &other in voters.iter().skip(index + 1) {
-            if connects(one, other) == Some(false) && connects(other, one) == Some(false) {
+            if are_linked(connects(one, other), connects(other, one)) == Some(false) {
                 pairs.push([one, other]);
             }
         }

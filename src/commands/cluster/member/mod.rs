@@ -1,6 +1,7 @@
 //! `member`: lists and changes the members.
 
 pub mod add;
+pub mod can_stop;
 mod change;
 mod list;
 pub mod output;
@@ -32,6 +33,7 @@ pub enum MemberCommand {
     Update(update::UpdateArgs),
     List(list::ListArgs),
     Promote(promote::PromoteArgs),
+    CanStop(can_stop::CanStopArgs),
 }
 
 impl MemberCommand {
@@ -45,6 +47,7 @@ impl MemberCommand {
             Self::Update(args) => Box::pin(update::run(args, cx, printer)).await,
             Self::List(args) => list::run(args, cx, printer).await,
             Self::Promote(args) => Box::pin(promote::run(args, cx, printer)).await,
+            Self::CanStop(args) => Box::pin(can_stop::run(args, cx, printer)).await,
         }
     }
 }

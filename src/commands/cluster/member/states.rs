@@ -1,4 +1,4 @@
-//! The members' states as seen from here, for the table of `member list` and for `--detail`.
+//! The members' states as seen from here, for `member list` and `member can-stop`.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Instant;
@@ -84,18 +84,12 @@ fn unchecked(members: &[PbMember], note: Option<Message>) -> States {
 }
 
 fn surveyed(survey: &Survey) -> States {
-    let leader = survey.leader().map(|it| it.member.id);
     let mut by_id = HashMap::new();
     let mut rows = Vec::new();
     for seen in &survey.members {
-        let role = if seen.member.is_learner {
-            Some(MemberState::Learner)
-        } else {
-            (Some(seen.member.id) == leader).then_some(MemberState::Leader)
-        };
-        let state = state(seen, role);
+        let state = of(seen, survey);
         by_id.insert(seen.member.id, state);
-        rows.push((&seen.member, cell(state, role)));
+        rows.push((&seen.member, cell(state, role(seen, survey))));
     }
     States { by_id, table: members_table(rows.into_iter()), note: note(survey) }
 }
@@ -117,11 +111,20 @@ fn note(survey: &Survey) -> Option<Message> {
     Some(message!("{names} could not be reached from here; `{}` shows why", health))
 }
 
-/// `role` is set for the leader and for a learner.
-fn state(seen: &MemberStatus, role: Option<MemberState>) -> MemberState {
+/// The role of the leader or a learner; `None` for any other member.
+fn role(seen: &MemberStatus, survey: &Survey) -> Option<MemberState> {
+    if seen.member.is_learner {
+        return Some(MemberState::Learner);
+    }
+    let is_leader = survey.leader().is_some_and(|it| it.member.id == seen.member.id);
+    is_leader.then_some(MemberState::Leader)
+}
+
+/// The state of one of the survey's members.
+pub(super) fn of(seen: &MemberStatus, survey: &Survey) -> MemberState {
     match &seen.answer {
         Ok((_, status)) if status.leader == 0 => MemberState::NoLeader,
-        Ok(_) => role.unwrap_or(MemberState::Follower),
+        Ok(_) => role(seen, survey).unwrap_or(MemberState::Follower),
         Err(_) if seen.endpoint().is_ok() => MemberState::Responds,
         Err(_) if seen.member.name.is_empty() => MemberState::Unstarted,
         Err(error) if error.is_untried() => MemberState::NotChecked,

@@ -1,4 +1,4 @@
-//! Waits until the cluster is ready for a change.
+//! Waits until the cluster is ready for a change, or for a member to stop.
 
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ const LONG_WAIT: Duration = Duration::from_secs(15);
 pub(super) struct Waiting {
     is_on: bool,
     end: Option<Instant>,
-    last_message: &'static str,
+    last_message: String,
     /// When to print the advice for the current wait; `None` once it is printed.
     advice_due: Option<Instant>,
 }
@@ -36,7 +36,7 @@ impl Waiting {
 
     /// Does not wait at all.
     pub(super) fn off() -> Self {
-        Self { is_on: false, end: None, last_message: "", advice_due: None }
+        Self { is_on: false, end: None, last_message: String::new(), advice_due: None }
     }
 
     /// Waits for members that have just connected, for at most `--command-timeout` if that is
@@ -55,18 +55,13 @@ impl Waiting {
 
     /// Sleeps for one polling interval. Prints `message` the first time, and `advice` after
     /// `LONG_WAIT`. Returns false at once if waiting is off or the deadline has passed.
-    pub(super) async fn pause(
-        &mut self,
-        message: &'static str,
-        advice: &Message,
-        cx: &Context,
-    ) -> bool {
+    pub(super) async fn pause(&mut self, message: &str, advice: &Message, cx: &Context) -> bool {
         if !self.is_on || self.end.is_some_and(|end| Instant::now() >= end) {
             return false;
         }
         if self.last_message != message {
             cx.reporter().status(message);
-            self.last_message = message;
+            message.clone_into(&mut self.last_message);
             self.advice_due = Some(Instant::now() + LONG_WAIT);
         }
         if self.advice_due.take_if(|due| *due <= Instant::now()).is_some() {

@@ -24,6 +24,10 @@ const RELEASED: &[&str] = &[
     "TxnDocument.succeeded",
 ];
 
+/// Fields that are called `problem`, because they explain a verdict and can be set although nothing
+/// has failed.
+const EXPLANATIONS: [&str; 1] = ["CheckedMember.problem"];
+
 /// Bytes are in exactly one of `NAME` and `NAME_base64`.
 const BYTES: [&str; 3] = ["key", "value", "range_end"];
 /// Other names for `ok`.
@@ -31,7 +35,7 @@ const SUCCESS: [&str; 7] = ["well", "passed", "sound", "allowed", "success", "su
 /// Other names for `error`.
 const FAILURE: [&str; 4] = ["problem", "failure", "err", "error_message"];
 /// The documents of checks, besides those whose names have the word `check`.
-const CHECKS: [&str; 8] = [
+const CHECKS: [&str; 9] = [
     "backup-status",
     "diagnose",
     "endpoint-hashkv",
@@ -39,6 +43,7 @@ const CHECKS: [&str; 8] = [
     "endpoint-health",
     "endpoint-status",
     "health",
+    "member-can-stop",
     "ping",
 ];
 /// Files that the program reads, with formats of their own.
@@ -100,6 +105,7 @@ fn outputs_follow_the_conventions() {
             assert!(schema["properties"]["ok"].is_object(), "{name} has no `ok`");
         }
     }
+    found.retain(|(field, _)| !EXPLANATIONS.contains(&field.as_str()));
     let new = found.iter().filter(|(field, _)| !RELEASED.contains(&field.as_str()));
     assert_eq!(Vec::from_iter(new), Vec::<&(String, &str)>::new());
     for field in RELEASED {

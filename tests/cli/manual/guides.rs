@@ -23,7 +23,7 @@ fn shell(script: &str, folder: &Path) -> Program {
     program.env("PATH", path).in_folder(folder)
 }
 
-/// Three members with TLS between them and for clients. The members and the CA share a folder.
+/// Members with TLS between them and for clients. The members and the CA share a folder.
 struct TlsCluster(Members);
 
 impl TlsCluster {
@@ -60,14 +60,21 @@ impl TlsCluster {
                 self.sh(step).run().expect(0);
                 continue;
             }
-            for place in 0..3 {
-                let step = step.replace(" m1", &format!(" m{}", place + 1));
+            let size = self.0.client_urls.len();
+            for place in 0..size {
+                let mut step = step.replace(" m1", &format!(" m{}", place + 1));
+                if size == 1 {
+                    step = step.replace("etcdtool member can-stop m1 --wait 10m &&\n", "");
+                }
+                let step = step.replace("https://10.0.0.1:2379", &self.0.client_urls[place]);
                 let step = step.replace("/etc/etcd/tls", &self.tls_folder(place));
-                for (number, part) in step.split("systemctl restart etcd\n").enumerate() {
+                for (number, part) in step.split("&&\nsystemctl restart etcd &&\n").enumerate() {
                     if number > 0 {
                         self.0.stop(place);
                         // The other two have a quorum, whatever their certificates are.
-                        wait_for("a write", || self.sh("etcdtool put k v").run().code == 0);
+                        if size > 1 {
+                            wait_for("a write", || self.sh("etcdtool put k v").run().code == 0);
+                        }
                         self.start(place);
                     }
                     self.sh(part).run().expect(0);
@@ -161,10 +168,21 @@ fn expired_certificate_is_renewed_without_a_restart() {
 #[test]
 #[ignore = "slow: many cases"]
 fn certificates_and_their_ca_are_rotated_as_documented() {
-    let (renew, replace) =
-        (steps("security", "Renew the certificates"), steps("security", "Replace the CA"));
+    rotate_certificates_and_their_ca(3);
+}
+
+#[test]
+#[ignore = "slow: many cases"]
+fn ca_of_a_single_member_is_replaced_as_documented() {
+    rotate_certificates_and_their_ca(1);
+}
+
+fn rotate_certificates_and_their_ca(size: usize) {
+    let renew = section("security", "Renew the certificates");
+    let renew = scripts(&renew.replace("--members 3", &format!("--members {size}")));
+    let replace = steps("security", "Replace the CA");
     assert_eq!((renew.len(), replace.len()), (5, 3));
-    let mut members = Members::planned(3);
+    let mut members = Members::planned(size);
     for url in members.client_urls.iter_mut().chain(&mut members.peer_urls) {
         *url = url.replace("http:", "https:");
     }
@@ -175,7 +193,7 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
     // These certificates expire sooner than the certificates in the guide.
     let first = Vec::from_iter(renew[..3].iter().map(|it| it.replace("-days 365", "-days 40")));
     cluster.carry_out(&first);
-    (0..3).for_each(|place| cluster.start(place));
+    (0..size).for_each(|place| cluster.start(place));
     wait_for("the cluster", || cluster.sh("etcdtool ping --cluster").run().code == 0);
 
     cluster.carry_out(&renew);

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 use std::process::{Child, Stdio};
+use std::thread;
 
 use regex::Regex;
 use tempfile::TempDir;
@@ -404,6 +405,50 @@ fn tls_is_turned_on_and_off_while_a_client_writes() {
     );
     on_each_member(&format!("{} && {}", remove_urls(&peers), update.replace("https:", "http:")));
     assert_eq!(peer_urls("http").trim(), "3");
+}
+
+/// Adds a user who may only take the lock, and a `systemctl` that records each restart and what
+/// goes wrong during it. It returns before the member is ready, so only the runbook waits for that.
+const PREPARE_RESTARTS: &str = r#"start_cluster
+    etcdtool role add ops && etcdtool role grant-permission ops readwrite restart/ --prefix &&
+        etcdtool user add ops:secret --role ops || exit
+    mkdir recording && cat >recording/systemctl <<'END' && chmod +x recording/systemctl
+#!/bin/bash
+for n in 1 2 3; do
+    grep -q 'ready to serve client requests' m$n/log || echo "m$n is not back" >>restarts
+done
+bin/systemctl stop etcd && : >"$MACHINE/log"
+etcdtool del restart/probe --wait-for-server 30s || echo 'no writes' >>restarts
+echo "${MACHINE##*/}" >>restarts
+bin/systemctl start --no-block etcd
+END"#;
+
+#[test]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
+fn members_are_restarted_in_turn_and_from_all_machines_at_once() {
+    let [in_turn, at_once] =
+        scripts(&section("members", "Restart the members")).try_into().unwrap();
+    let site = Site::start_with_tls(PREPARE_RESTARTS);
+    let restart = |script: &str, number: &u8| {
+        let script = script.replace(" m1 ", &format!(" m{number} "));
+        let script = script.replace(" https://10.0.0.1:", &format!(" https://10.0.0.{number}:"));
+        let user = "export ETCDTOOL_USER=ops:secret PATH=$SITE/recording:$PATH";
+        site.run(&on(&format!("m{number}"), &format!("{user}; {script}")));
+    };
+    let restarted = || site.run("sort restarts | xargs; rm restarts");
+
+    for number in [1, 2, 3] {
+        restart(&in_turn, &number);
+    }
+    assert_eq!(restarted().trim(), "m1 m2 m3");
+
+    thread::scope(|scope| {
+        for number in &[1, 2, 3] {
+            scope.spawn(|| restart(&at_once, number));
+        }
+    });
+    assert_eq!(restarted().trim(), "m1 m2 m3");
+    site.run("for n in 1 2 3; do etcdtool get shop/currency --endpoints https://10.0.0.$n:2379 || exit; done");
 }
 
 /// m1 leads, and its disk changes a value. m1 is frozen meanwhile, so that it reuses no page.

@@ -219,7 +219,7 @@ fn advice_without_metrics(survey: &Survey) -> Message {
             message!("move the leadership first: `{}`", command)
         }
         None => message!(
-            "the leader is unknown; as a user who may read the status, run `{}` first, and then check again",
+            "etcd does not show the leader to this user; as root, run `{}` and then repeat this check",
             command.arg("MEMBER")
         ),
     }

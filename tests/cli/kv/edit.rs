@@ -3,6 +3,7 @@
 mod filter;
 mod leaving;
 mod merging;
+mod new_value;
 
 use crate::support::{Program, Servers, Terminal, put, run, scratch, stdout_of, tool};
 

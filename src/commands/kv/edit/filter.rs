@@ -55,10 +55,9 @@ pub(super) async fn run(
         let value = in_form_of(&current.value, apply(filter, &current.value).await?);
         if value == current.value && exists(&current) {
             cx.reporter().status(SAME);
-            if matches!(printer.format(), Format::Ours(_)) && !args.guard.dry_run {
-                printer.print(&PutOutput::refused(header, None))?;
-            }
-            return Ok(Outcome::DONE);
+            let has_output = matches!(printer.format(), Format::Ours(_)) && !args.guard.dry_run;
+            let unchanged = has_output.then(|| PutOutput::refused(header, None));
+            return finish(args, &value, unchanged, printer);
         }
 
         let mut mistake = new_mistake(&current, &value);
@@ -70,7 +69,7 @@ pub(super) async fn run(
         }
         let mistake = mistake.or_else(|| binary_warning(&current));
         if !confirm(args, &difference(&current, &value), mistake, cx, printer).await? {
-            return Ok(Outcome::DONE);
+            return finish(args, &value, None, printer);
         }
         if args.asks(cx) {
             connection = cx.connection_after_prompt();
@@ -80,7 +79,7 @@ pub(super) async fn run(
         // after a lost response could apply the filter twice.
         let put = put_if_unchanged(&current, &value, &connection.with_command_timeout()).await?;
         if put.written {
-            return printer.print(&put).map(|()| Outcome::DONE);
+            return finish(args, &value, Some(put), printer);
         }
 
         let conflict = "another client has changed the key: running the filter again";
@@ -99,6 +98,21 @@ pub(super) async fn run(
         "not written: other clients have changed '{key}' during each of {MAX_ATTEMPTS} attempts"
     );
     Err(Error::new(Kind::ConditionNotMet, message))
+}
+
+/// Prints the new value if it is requested, and otherwise the result of the write, if there is one.
+fn finish(
+    args: &EditArgs,
+    value: &[u8],
+    put: Option<PutOutput>,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if args.new_value.is_requested() {
+        args.new_value.print(value, printer)?;
+    } else if let Some(put) = put {
+        printer.print(&put)?;
+    }
+    Ok(Outcome::DONE)
 }
 
 /// The stand-in for a missing key, with the value of `--default`.

@@ -4,6 +4,7 @@ mod editor;
 mod file;
 mod filter;
 mod merge;
+mod new_value;
 mod step;
 
 use std::ffi::OsString;
@@ -14,6 +15,7 @@ use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::{Error, Result};
 
+use self::new_value::NewValueOptions;
 use super::put::output::PutOutput;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
@@ -30,6 +32,7 @@ Examples:
   EDITOR='sed -i s/debug/info/' etcdtool edit config
   etcdtool edit config -- jq '.port = 81'
   etcdtool edit counter --default 0 -- jq '. + 1'
+  id=$(etcdtool edit ids --default 0 --raw --yes -- jq '. + 1')
 
 Set VISUAL or EDITOR to choose the editor; the default is vi, or notepad on Windows. The key keeps
 its lease. Single-line JSON is indented for editing, except in scripts and with --yes, and is
@@ -61,12 +64,25 @@ pub struct EditArgs {
     #[arg(long, requires = "filter")]
     force: bool,
     #[command(flatten)]
+    new_value: NewValueOptions,
+    #[command(flatten)]
     guard: GuardOptions,
 }
 
 impl EditArgs {
     fn asks(&self, cx: &Context) -> bool {
         cx.must_ask(self.guard)
+    }
+
+    /// The first given flag that works only with a filter.
+    fn flag_for_filter(&self) -> Option<&'static str> {
+        if self.force {
+            Some("--force")
+        } else if self.default.is_some() {
+            Some("--default")
+        } else {
+            self.new_value.flag()
+        }
     }
 
     /// Splits the arguments into the key and the filter. A key that looks like a flag comes after
@@ -84,6 +100,7 @@ impl EditArgs {
 }
 
 pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    args.new_value.check_format(printer)?;
     if args.guard.dry_run {
         printer.check::<DiffOutput>()?;
     } else {
@@ -94,8 +111,7 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
     if !filter.is_empty() {
         return filter::run(args, &key, filter, cx, printer).await;
     }
-    if args.default.is_some() || args.force {
-        let flag = if args.force { "--force" } else { "--default" };
+    if let Some(flag) = args.flag_for_filter() {
         return Err(Error::usage(format!("{flag} needs a filter after the key")));
     }
 
@@ -222,7 +238,7 @@ async fn confirm(
     printer: &mut Printer,
 ) -> Result<bool> {
     let asks = args.asks(cx) && !args.guard.dry_run;
-    if args.guard.dry_run {
+    if args.guard.dry_run && !args.new_value.is_requested() {
         printer.print(difference)?;
     } else if asks {
         printer.on_stderr().print(difference)?;

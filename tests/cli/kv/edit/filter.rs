@@ -5,7 +5,7 @@ use crate::support::{Finished, Proxy, put, revision, run, tool, wait_for, words}
 
 const ADD_ONE: [&str; 2] = ["awk", "{ print $1 + 1 }"];
 
-fn filter(line: &str, script: &str) -> Finished {
+pub(super) fn filter(line: &str, script: &str) -> Finished {
     let script = ["--", "sh", "-c", script, env!("CARGO_BIN_EXE_etcdtool")];
     tool(SERVERS.newest(), words(line).chain(script)).run()
 }

@@ -91,7 +91,13 @@ fn run_line(
     let mut printer =
         printer(cli, &settings, &mut process, reporter).with_notes(reporter.clone(), style.color);
     let context = steps::context(cli, settings, process, reporter)?;
-    steps::run_command(cli, get_ready(cli, &context), &context, &mut printer)
+    match steps::run_command(cli, get_ready(cli, &context), &context, &mut printer) {
+        // With `lock --conflict-exit-code 0`, a held lock is no failure, so `--quiet` hides it.
+        Err(error) if error.exit_code() == exit::OK && context.settings().output.quiet => {
+            Ok(Outcome::DONE)
+        }
+        outcome => outcome,
+    }
 }
 
 /// Warns that a name such as `etcdctl-3.7.3` does not select the drop-in.

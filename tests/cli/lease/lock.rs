@@ -17,8 +17,8 @@ use std::os::unix::ffi::OsStrExt;
 use serde_json::Value;
 
 use crate::support::{
-    Cluster, Program, Running, Servers, count_keys, etcdctl, offline, stderr_of, tool, wait_for,
-    words,
+    Cluster, Program, Running, Servers, count_keys, drop_in, etcdctl, offline, put, stderr_of,
+    tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -215,6 +215,30 @@ fn conflict_exit_code_replaces_only_the_code_of_an_expired_wait() {
     let error: Value = serde_json::from_str(&stderr_of(detached, 75)).unwrap();
     assert_eq!(error["code"], 75);
     assert_eq!(queue_length(server, "conflict"), 1);
+}
+
+#[test]
+fn quiet_conflict_with_exit_code_0_reports_only_a_key_without_a_lease() {
+    let server = SERVERS.newest();
+    let stderr = |flags: &str, code| {
+        let skipped = locked(server, &format!("lock --wait 0 {flags}"), "echo never");
+        let skipped = skipped.run().expect(code);
+        assert_eq!(skipped.stdout_text(), "");
+        skipped.stderr_text().to_owned()
+    };
+    tool(server, words("lock cron --detach --ttl 600")).run().expect(0);
+    assert_eq!(stderr("cron -q --conflict-exit-code 0", 0), "");
+    assert_eq!(stderr("cron -q --conflict-exit-code 0 -o json", 0), "");
+    assert!(stderr("cron --conflict-exit-code 0", 0).contains("is held"));
+    assert!(stderr("cron -q --conflict-exit-code 75", 75).contains("is held"));
+    assert!(stderr("cron -q", 5).contains("is held"));
+
+    let as_etcdctl = drop_in(server, words("lock cron -q --wait 0 --conflict-exit-code 0 true"));
+    assert!(as_etcdctl.run().stderr_text().contains("is held"));
+
+    put(server, "cron-data/last", "20270101");
+    let warning = stderr("cron-data -q --conflict-exit-code 0", 0);
+    assert!(warning.contains("'cron-data/last' has no lease"), "{warning}");
 }
 
 #[test]

@@ -178,9 +178,10 @@ impl Claim<'_> {
             .with_reason(Reason::LockHeld)
     }
 
-    /// Warns of a key without a lease in the queue, which never expires.
+    /// Warns of a key without a lease in the queue, which never expires. `--quiet` does not hide
+    /// the warning, because a cron job would otherwise be skipped forever in silence.
     fn warn_of_data(&self, key: &[u8]) {
-        self.cx.reporter().warn(&format!(
+        self.cx.reporter().warn_always(&format!(
             "'{}' has no lease, so it is probably data; it blocks the {self} for as long as it exists: use a name that has no data under it",
             printable(key)
         ));

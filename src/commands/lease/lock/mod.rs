@@ -59,6 +59,9 @@ pub struct LockArgs {
     #[command(flatten)]
     options: ClaimOptions,
     /// Exit with N, from 0 to 255, instead of 5 if --wait expires
+    ///
+    /// With 0 and --quiet, etcdtool prints nothing if the lock is held, so cron sends no mail. A
+    /// key without a lease is still reported, because it blocks the lock forever.
     #[arg(long, value_name = "N", requires = "wait", conflicts_with_all = ["renew", "release", "status"])]
     conflict_exit_code: Option<u8>,
     /// Tell other clients who holds the lock [default: USER@HOST, pid N]

@@ -14,7 +14,7 @@ use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::{self, PutArgs};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::bytes_of;
+use crate::settings::options::{KeyRangeOptions, bytes_of};
 
 /// The delay before a range is deleted without `--range`.
 const RANGE_DELAY: Duration = Duration::from_secs(2);
@@ -79,10 +79,10 @@ pub(super) async fn wait_before_range(args: &DelArgs, cx: &Context) {
     if args.range {
         return;
     }
-    let Some(end) = &args.keys.range_end else {
+    let Some(KeyRangeOptions { key, range_end: Some(end), .. }) = &args.keys else {
         return;
     };
-    let key = quote(&bytes_of(&args.keys.key));
+    let key = quote(&bytes_of(key));
     let end = quote(&bytes_of(end));
     cx.reporter().line(&format!(
         "Warning: Keys between {key} and {end} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay."

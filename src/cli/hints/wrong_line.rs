@@ -87,6 +87,9 @@ pub(in crate::cli) fn for_wrong_line(
             let has_key = argument.contains("KEY") && words.iter().any(|word| word == "--key");
             has_key.then(|| "--key is the private key for TLS; pass KEY without a flag".to_owned())
         }
+        ErrorKind::ArgumentConflict if typed.path == "del" && typed.has_flag("--each") => {
+            Some("put all keys directly after --each; it deletes exactly those keys".to_owned())
+        }
         ErrorKind::ArgumentConflict if argument == "[RANGE_END]" => Some(
             "a second key is the end of a range; for two prefixes, run the command for each"
                 .to_owned(),

@@ -11,6 +11,7 @@ use super::words::find;
 use super::yes::with_yes;
 use crate::cli::groups::rows;
 use crate::cli::row::{Origin, Row};
+use crate::commands::shared::line::with_flags_of;
 use crate::settings::options::GlobalOptions;
 use crate::settings::table::{self, Setting};
 
@@ -84,6 +85,7 @@ fn available(mode: Mode) -> impl Iterator<Item = &'static Row> {
 /// The grammar of one command.
 fn build(row: &Row, mode: Mode) -> Grammar {
     let command = with_yes((row.augment)(Grammar::new(row.name)), row, mode);
+    let command = with_flags_of(mode, command);
     // A command whose arguments conflict with its subcommands can run without a subcommand.
     let is_runnable = command.is_args_conflicts_with_subcommands_set();
     if !command.has_subcommands() || is_runnable {

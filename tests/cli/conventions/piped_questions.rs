@@ -41,6 +41,7 @@ fn piped_data_does_not_skip_the_question() {
     for line in [
         r#""$T" lease list | "$T" lease revoke - --with-keys"#,
         r#"cat app.jsonl | "$T" import -"#,
+        r#""$T" ls app/ | "$T" del --each -"#,
         r#"cat app.db | "$T" revert app/ --prefix --from -"#,
         r#"echo '{roles: {}, users: {}}' | "$T" auth apply - --prune"#,
     ] {

@@ -23,6 +23,7 @@ fn command_that_can_prompt_refuses_endpoints_of_two_clusters() {
     let at_source = [
         "del app/ --prefix",
         "del app/ --prefix --dry-run",
+        "del --each app/a app/b",
         "del app/ --prefix --batched --yes",
         &import,
         &atomic,

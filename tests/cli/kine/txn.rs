@@ -234,3 +234,25 @@ fn etcd_is_not_asked_whether_it_is_kine_for_edit_and_del() {
     txn_from_stdin(&etcd, "\nput a 1\nput b 2\n\n\n").expect(0);
     assert_eq!(lists(), before + 1);
 }
+
+#[test]
+#[ignore = "full: kine"]
+fn list_of_keys_is_refused_and_nothing_is_deleted() {
+    each(|kine| {
+        for key in ["/k/a", "/k/b", "/k/c"] {
+            kine.put(key, "old");
+        }
+        let before = kine.stdout("get /k/ --prefix -o jsonl");
+        let long = String::from_iter((0..200).map(|number| format!("/k/{number}\n"))) + "/k/a\n";
+
+        for list in ["/k/a\n", "/k/a\n/k/b\n", "/k/none\n", &long] {
+            for flags in ["", "--prev-kv", "--fence /lock/1", "--batched", "--dry-run"] {
+                let refused = kine.tool(&format!("del --each - {flags}")).stdin(list).run();
+                let refused = refused.expect(1);
+                assert!(refused.stderr_text().contains("the server is kine"), "{refused}");
+                assert_eq!(refused.stdout_text(), "");
+            }
+        }
+        assert_eq!(kine.stdout("get /k/ --prefix -o jsonl"), before);
+    });
+}

@@ -21,7 +21,7 @@ fn del_of_a_range_needs_the_range_flag() {
         --- stdout
         --- stderr
         error: two keys specify a range, which needs --range
-          hint: to remove two keys, call del twice; to remove all keys in between, add --range
+          hint: to remove two keys, put --each before them; to remove all keys in between, add --range
         "#);
     run(server, "del two/a two/c --dry-run").expect(2);
     assert_eq!(count_keys(server, "two/"), 3);

@@ -20,7 +20,11 @@ fn fill(server: &Cluster, prefix: &str, keys: usize) {
 }
 
 /// Runs the line on a terminal, calls `meanwhile` at its prompt, and confirms.
-fn confirm_after(server: &Cluster, line: &str, meanwhile: impl FnOnce()) -> (String, i32) {
+pub(super) fn confirm_after(
+    server: &Cluster,
+    line: &str,
+    meanwhile: impl FnOnce(),
+) -> (String, i32) {
     let mut terminal = Terminal::start(tool(server, words(line)));
     terminal.wait_for("[y/N] ");
     meanwhile();

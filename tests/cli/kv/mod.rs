@@ -7,6 +7,7 @@ mod compaction;
 mod copy;
 mod del;
 mod del_batched;
+mod del_each;
 mod diff;
 mod directories;
 mod du;

@@ -4,8 +4,8 @@ use std::collections::HashSet;
 use std::ops::Range;
 
 use etcd_client::proto::{
-    PbCompare, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpRequest, PbTxnOpResponse,
-    PbTxnRequest, PbTxnRequestOp, PbTxnResponse,
+    PbCompare, PbDeleteResponse, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpRequest,
+    PbTxnOpResponse, PbTxnRequest, PbTxnRequestOp, PbTxnResponse,
 };
 use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
@@ -15,7 +15,7 @@ use crate::Error;
 use crate::base::error::ServerError;
 use crate::connection::Connection;
 use crate::connection::call::call_error::CallError;
-use crate::kv::{Compare, GetRequest, KeyRange};
+use crate::kv::{Compare, DeleteRequest, GetRequest, KeyRange};
 use crate::rpc;
 
 /// The servers' default limit on a transaction's operations, and on its conditions. With nesting,
@@ -178,6 +178,20 @@ impl Batch {
         batch
     }
 
+    /// Like [`Self::guarded`], with an entry that deletes each key. With `prev_kv`, the response
+    /// has the deleted keys and their values.
+    pub fn deleting(conditions: &[Compare], keys: &[Vec<u8>], prev_kv: bool) -> Self {
+        let mut batch = Self::guarded(conditions);
+        for key in keys {
+            let request = DeleteRequest { range: KeyRange::single(key.as_slice()), prev_kv };
+            let delete = TxnOp::delete(key.as_slice(), Some(request.options()));
+            batch.txn.success.push(PbTxnRequestOp { request: Some(delete.into()) }.encode_to_vec());
+            batch.entries.push((0, 1));
+        }
+        batch.bytes = batch.txn.encoded_len();
+        batch
+    }
+
     /// Adds an entry. Its writes stay in one transaction when the batch is split.
     pub fn add(&mut self, conditions: &[Compare], writes: &[Write<'_>]) {
         self.append(conditions, writes);
@@ -296,6 +310,21 @@ impl Connection {
         self.write_txn(self.atomic_txn(batch).await).await
     }
 
+    /// Like [`Self::write_atomically`] for a batch of deletions, and adds up their responses.
+    /// Returns `None` if a condition does not hold.
+    pub async fn delete_atomically(
+        &self,
+        batch: &Batch,
+    ) -> Result<Option<PbDeleteResponse>, CallError> {
+        let response: PbTxnResponse = self.try_call(rpc::TXN, self.atomic_txn(batch).await).await?;
+        if !response.succeeded {
+            return Ok(None);
+        }
+        let mut total = PbDeleteResponse { header: response.header, ..PbDeleteResponse::default() };
+        add_deletions(response, &mut total);
+        Ok(Some(total))
+    }
+
     /// Has the server validate the transaction of [`Self::write_atomically`] without applying it.
     /// `key` is any key that the user may read.
     ///
@@ -387,6 +416,20 @@ impl Connection {
     pub(crate) async fn repeat_txn(&self, txn: Txn) -> Result<PbTxnResponse, Error> {
         let txn = PbTxnRequest::from(txn);
         Ok(self.try_call(rpc::TXN.repeatable(), txn).await?)
+    }
+}
+
+/// Adds the deletions of a transaction, and of the transactions nested in it, to `total`.
+fn add_deletions(txn: PbTxnResponse, total: &mut PbDeleteResponse) {
+    for operation in txn.responses {
+        match operation.response {
+            Some(PbTxnOpResponse::ResponseDeleteRange(deletion)) => {
+                total.deleted = total.deleted.saturating_add(deletion.deleted);
+                total.prev_kvs.extend(deletion.prev_kvs);
+            }
+            Some(PbTxnOpResponse::ResponseTxn(nested)) => add_deletions(nested, total),
+            _ => {}
+        }
     }
 }
 

@@ -4,18 +4,18 @@
 use etcd_client::proto::{PbDeleteResponse, PbResponseHeader};
 use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, Progress, Unit, counted};
-use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, Write};
+use etcdtool_client::kv::{Compare, CompareTarget, GetRequest, Write};
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::past::deletion::arrange_for_deletion;
 use etcdtool_keys::write::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum, read_keys};
 use tokio_util::sync::CancellationToken;
 
-use super::DelArgs;
 use super::output::DelOutput;
-use crate::commands::kv::shared::missing;
+use super::{DelArgs, confirm, warn_of_dash};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::commands::kv::shared::undo::{self, Scope};
+use crate::commands::kv::shared::{condition, missing};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -32,23 +32,37 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
             let pair = pair?;
-            selected.push(Compare {
-                key: pair.key.to_vec(),
-                operator: CompareOperator::Equal,
-                target: CompareTarget::ModRevision(pair.mod_revision),
-            });
+            selected.push(unchanged(pair.key, pair.mod_revision));
         }
     }
     if selected.is_empty() {
         missing::mention_double_star(&args.filter, cx);
-    } else if cx.must_ask(args.guard) {
+        warn_of_dash(args, cx);
+    }
+    confirm_and_delete(args, selected, *scan.header(), connection, cx, printer).await
+}
+
+/// The condition that selects a key for deletion, unless it changes first.
+pub(super) fn unchanged(key: &[u8], mod_revision: i64) -> Compare {
+    condition::equal(key, CompareTarget::ModRevision(mod_revision))
+}
+
+/// Deletes the keys of the conditions in `selected`, which must be in ascending order.
+pub(super) async fn confirm_and_delete(
+    args: &DelArgs,
+    selected: Vec<Compare>,
+    header: PbResponseHeader,
+    connection: Connection,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if !selected.is_empty() && cx.must_ask(args.guard) {
         let keys = selected.iter().map(|unchanged| unchanged.key.as_slice());
-        cx.reporter().some_keys(keys, selected.len());
-        cx.agree(&format!("Delete {}?", counted(selected.len(), "key", "keys")))?;
+        confirm(keys, selected.len(), cx)?;
     }
     // Handle signals, so that the undo command is printed even after an interruption.
     let stop = CancellationToken::new();
-    let work = delete(selected, *scan.header(), connection, cx, printer, stop.clone());
+    let work = delete(selected, header, connection, cx, printer, stop.clone());
     run_until_signal(Box::pin(work), &stop, cx).await
 }
 

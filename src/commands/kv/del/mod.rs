@@ -2,7 +2,11 @@
 
 mod batched;
 pub(super) mod danger;
+mod each;
+mod list;
 pub mod output;
+
+use std::ffi::OsString;
 
 use clap::Args;
 use etcd_client::proto::{PbDeleteResponse, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
@@ -25,11 +29,13 @@ use crate::commands::shared::git_bash;
 use crate::commands::shared::lost_response;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{FilterOptions, GuardOptions, KeyRangeOptions};
+use crate::settings::options::{Candidates, FilterOptions, GuardOptions, KeyRangeOptions};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool del greeting
+  etcdtool del --each jobs/1 jobs/7        # these keys, all or none
+  etcdtool del --each - < keys.txt         # one key per line
   etcdtool del jobs/ --prefix --dry-run    # show the keys, delete nothing
   etcdtool del jobs/ --prefix --yes        # without confirmation
   etcdtool del jobs/ --prefix --batched    # many keys, on a busy cluster
@@ -58,7 +64,17 @@ const BLOCKS_WRITES: &str = "all writes to the cluster will wait for this deleti
 #[command(after_help = EXAMPLES)]
 pub struct DelArgs {
     #[command(flatten)]
-    pub(crate) keys: KeyRangeOptions,
+    pub(crate) keys: Option<KeyRangeOptions>,
+    /// Delete each KEY in one transaction; - reads standard input
+    ///
+    /// With a lone -, each line of standard input is a key. Empty lines are skipped, and names are
+    /// never trimmed. About 4,000 keys fit into one transaction; for more, add --batched.
+    #[arg(long, value_name = "KEY", num_args = 1.., add = Candidates::Keys,
+        conflicts_with_all = ["key", "range_end", "prefix", "from_key", "range", "all", "glob", "grep", "if_value", "if_mod_rev"])]
+    each: Vec<OsString>,
+    /// With --each -, read keys that end with a NUL byte, not a newline
+    #[arg(short = '0', long)]
+    null: bool,
     /// Show the deleted keys and values
     #[arg(long)]
     prev_kv: bool,
@@ -80,23 +96,26 @@ pub struct DelArgs {
 }
 
 impl DelArgs {
+    /// The request for a key or a range. With `--each`, it selects no key.
     pub fn request(&self) -> DeleteRequest {
-        DeleteRequest { range: self.keys.range(), prev_kv: self.prev_kv }
+        let range = self.keys.as_ref().map(KeyRangeOptions::range).unwrap_or_default();
+        DeleteRequest { range, prev_kv: self.prev_kv }
+    }
+
+    pub fn is_for_one_key(&self) -> bool {
+        self.each.is_empty() && self.request().range.is_single()
     }
 
     /// Whether the keys are read first, and then deleted in several transactions.
-    pub fn is_for_one_key(&self) -> bool {
-        self.request().range.is_single()
-    }
-
     fn is_batched(&self) -> bool {
         self.batched || !self.filter.is_empty()
     }
 
     /// Why this deletion probably removes more than was meant.
     pub(super) fn danger(&self) -> Option<Danger> {
+        let has_end = self.keys.as_ref().is_some_and(|keys| keys.range_end.is_some());
         let intent = Intent {
-            has_bare_end: self.keys.range_end.is_some() && !self.range,
+            has_bare_end: has_end && !self.range,
             allows_all: self.all || !self.filter.accepts_all(),
         };
         find_danger(&self.request(), intent)
@@ -105,12 +124,25 @@ impl DelArgs {
     /// The first given flag that has no effect inside a transaction. The patterns have no `..`, so
     /// that a new flag does not compile until it is either listed here or used by `request`.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
-        let Self { keys, prev_kv: _, range: _, filter, conditions, guard, all, batched } = self;
-        let KeyRangeOptions { key: _, range_end: _, prefix: _, from_key: _ } = keys;
+        let Self {
+            keys,
+            each,
+            null,
+            prev_kv: _,
+            range: _,
+            filter,
+            conditions,
+            guard,
+            all,
+            batched,
+        } = self;
+        let (Some(KeyRangeOptions { key: _, range_end: _, prefix: _, from_key: _ }) | None) = keys;
         let ConditionOptions { if_mod_rev, if_value, fence } = conditions;
         let GuardOptions { yes, dry_run } = guard;
 
         let flags = [
+            (!each.is_empty(), "--each"),
+            (*null, "--null"),
             (*dry_run, "--dry-run"),
             (*yes, "--yes"),
             (*all, "--all"),
@@ -132,6 +164,11 @@ impl DelArgs {
                 "--batched cannot be combined with --prev-kv, --if-value, --if-mod-rev or --fence";
             return Err(Error::usage(message));
         }
+        if self.null && self.each != ["-"] {
+            return Err(Error::usage(
+                "-0 needs --each -, which reads the keys from standard input",
+            ));
+        }
         if is_conditional && !request.range.is_single() {
             let message = "--if-value and --if-mod-rev work only on a single key";
             return Err(Error::usage(message));
@@ -152,7 +189,7 @@ impl DelArgs {
         let danger = self.danger();
         if danger == Some(Danger::RangeWithoutFlag) {
             return Err(Error::usage("two keys specify a range, which needs --range").hint(
-                "to remove two keys, call del twice; to remove all keys in between, add --range",
+                "to remove two keys, put --each before them; to remove all keys in between, add --range",
             ));
         }
         if danger == Some(Danger::WholeStore) {
@@ -182,6 +219,11 @@ impl DelArgs {
 pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let request = args.request();
     args.check(&request, cx)?;
+    if !args.each.is_empty() {
+        let keys = list::read(&args.each, args.null, cx)?;
+        return Box::pin(each::run(args, &keys, cx, printer)).await;
+    }
+
     git_bash::warn_if_converted(request.range.key(), cx);
     if args.guard.dry_run {
         return dry_run(args, &request, cx, printer).await;
@@ -211,7 +253,9 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
 
     let conditions = args.conditions.compares(request.range.key());
     if !conditions.is_empty() || fence.is_given() {
-        return printer.run(delete_if(&connection, &request, &conditions, fence)).await;
+        let deleted = delete_if(&connection, &request, &conditions, fence).await?;
+        print(args, &deleted, cx, printer)?;
+        return Ok(Outcome::DONE);
     }
 
     let deleted = if request.range.is_single() || request.prev_kv {
@@ -219,13 +263,30 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
     } else {
         delete_range(&connection, &request, cx).await?
     };
-    printer.print(&deleted)?;
+    print(args, &deleted, cx, printer)?;
     // The note costs another request, so scripts do not wait for it.
     if deleted.deleted == 0 && cx.reporter().is_human_readable() {
         let read = GetRequest::of(request.range);
         missing::mention_prefix(connection.into(), &read, cx).await;
     }
     Ok(Outcome::DONE)
+}
+
+fn print(args: &DelArgs, deleted: &DelOutput, cx: &Context, printer: &mut Printer) -> Result<()> {
+    printer.print(deleted)?;
+    if deleted.deleted == 0 {
+        warn_of_dash(args, cx);
+    }
+    Ok(())
+}
+
+/// Warns after no key was found if the key is `-`, which was probably meant as standard input.
+fn warn_of_dash(args: &DelArgs, cx: &Context) {
+    if args.request().range == KeyRange::single("-") {
+        cx.reporter().warn(
+            "there is no key '-'; to read keys from standard input, use etcdtool del --each -",
+        );
+    }
 }
 
 pub(crate) async fn delete(connection: &Connection, request: &DeleteRequest) -> Result<DelOutput> {
@@ -372,7 +433,7 @@ async fn delete_confirmed(
 
 fn changed_since_prompt() -> Error {
     let message =
-        "nothing was deleted: keys in the range were written after the confirmation prompt";
+        "nothing was deleted: some of the keys were written after the confirmation prompt";
     Error::new(Kind::ConditionNotMet, message)
         .with_reason(Reason::Conflict)
         .hint("run the same command again")
@@ -403,14 +464,25 @@ async fn dry_run(
     let mut scan = scan.filtered(&args.filter.patterns(), 0).with_progress(cx.reporter());
     let style = GetStyle { keys_only: true, ..GetStyle::default() };
     show_list(style, &mut scan, printer.list()?).await?;
-    cx.reporter().status(&format!("{} would be deleted", counted(scan.keys(), "key", "keys")));
+    report_preview(scan.keys(), cx);
     if scan.keys() == 0 {
         missing::mention_double_star(&args.filter, cx);
+        warn_of_dash(args, cx);
     }
     if !args.is_batched() && scan.keys() > LARGE_DELETION {
         cx.reporter().warn(BLOCKS_WRITES);
     }
     Ok(Outcome::DONE)
+}
+
+fn report_preview(keys: usize, cx: &Context) {
+    cx.reporter().status(&format!("{} would be deleted", counted(keys, "key", "keys")));
+}
+
+/// Lists the first of `total` keys, and asks whether to delete all of them.
+fn confirm<'a>(keys: impl Iterator<Item = &'a [u8]>, total: usize, cx: &Context) -> Result<()> {
+    cx.reporter().some_keys(keys, total);
+    cx.agree(&format!("Delete {}?", counted(total, "key", "keys")))
 }
 
 /// Asks for confirmation, and returns the confirmed state. Returns `None` without asking if there

@@ -64,12 +64,12 @@ impl FenceOptions {
         let txn = Txn::new().when(conditions).and_then(writes).or_else(reads);
         let mut response = Box::pin(connection.txn(txn)).await?;
         if !response.succeeded
-            && let Some((key, lease)) = lock
+            && let Some((_, lease)) = lock
         {
             // Remove the read of the lock, because the caller expects only its own responses.
             let lock_key = response.responses.pop().and_then(key_of);
             if lock_key.is_none_or(|kv| kv.lease != lease) {
-                return Err(not_held(&format!("the lock '{}' is no longer held", printable(&key))));
+                return Err(self.no_longer_held());
             }
         }
         Ok(response)
@@ -136,6 +136,12 @@ impl FenceOptions {
             self.run(connection, Vec::new(), Vec::new(), Vec::new()).await?;
         }
         Ok(())
+    }
+
+    /// The error for a transaction whose condition on the lock has failed.
+    pub(crate) fn no_longer_held(&self) -> Error {
+        let key = self.fence.as_ref().map(bytes_of).unwrap_or_default();
+        not_held(&format!("the lock '{}' is no longer held", printable(&key)))
     }
 
     /// The key of the lock, and its lease.

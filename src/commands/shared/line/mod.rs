@@ -5,6 +5,7 @@
 mod cobra;
 mod etcdctl_errors;
 mod explain;
+mod native_flags;
 mod pasted_dash;
 mod suggestions;
 mod values;
@@ -23,6 +24,7 @@ use crate::settings::options::superfluous_words;
 pub use self::cobra::{like_cobra, needs_value};
 pub use self::etcdctl_errors::{command, text};
 pub use self::explain::{explain, is_short, reason, switch_with_value};
+pub use self::native_flags::with_flags_of;
 pub use self::pasted_dash::dash_error;
 pub use self::suggestions::suggestion;
 pub use self::values::mark;
@@ -36,7 +38,7 @@ pub fn read_line<T: CommandFactory + FromArgMatches>(
     let mut ignores = false;
     loop {
         let grammar = if ignores { ignoring(T::command()) } else { T::command() };
-        let mut grammar = like_cobra(grammar, mode);
+        let mut grammar = like_cobra(with_flags_of(mode, grammar), mode);
         let error = match grammar.try_get_matches_from_mut(words.iter()) {
             Ok(matches) => return T::from_arg_matches(&matches),
             Err(error) => error,

@@ -7,6 +7,7 @@ pub mod disable;
 mod enable;
 pub mod export;
 pub mod forget;
+mod if_exists;
 mod own_access;
 pub mod role;
 mod send;

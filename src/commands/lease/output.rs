@@ -109,11 +109,17 @@ pub struct LeaseRevokeOutput {
     header: Header,
     /// Lease ID in hex.
     id: LeaseId,
+    /// Whether the lease was revoked; false if `--if-exists` found no lease.
+    revoked: bool,
 }
 
 impl LeaseRevokeOutput {
     pub fn new(id: i64, response: &PbLeaseRevokeResponse) -> Self {
-        Self { header: response.header.into(), id: LeaseId(id) }
+        Self { header: response.header.into(), id: LeaseId(id), revoked: true }
+    }
+
+    pub(super) fn already_gone(id: i64, header: Option<PbResponseHeader>) -> Self {
+        Self { header: header.into(), id: LeaseId(id), revoked: false }
     }
 }
 
@@ -121,6 +127,9 @@ impl Output for LeaseRevokeOutput {
     const WRITE_OUT: &'static [WriteOut] = &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json];
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if !self.revoked {
+            return writeln!(out, "lease {} does not exist", self.id);
+        }
         if out.audience().is_person() {
             return writeln!(out, "revoked lease {}", self.id);
         }
@@ -128,7 +137,11 @@ impl Output for LeaseRevokeOutput {
     }
 
     fn table(&self) -> Table {
-        table!("REVOKED LEASE" => self.id)
+        if self.revoked {
+            table!("REVOKED LEASE" => self.id)
+        } else {
+            table!("LEASE" => self.id, "RESULT" => "not found")
+        }
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {

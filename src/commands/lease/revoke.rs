@@ -1,6 +1,7 @@
 //! `lease revoke`: revokes leases.
 
 use clap::Args;
+use etcdtool_client::base::error::Reason;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::lease;
 use etcdtool_client::lease::{hex_id, no_such_lease};
@@ -34,6 +35,9 @@ pub struct RevokeArgs {
     /// With several IDs, also revoke leases that have keys
     #[arg(long)]
     with_keys: bool,
+    /// Succeed if the lease has already expired or been revoked
+    #[arg(long)]
+    if_exists: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -49,11 +53,26 @@ impl RevokeArgs {
 }
 
 pub async fn run(args: &RevokeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    match args.single_id() {
-        Some(id) if args.guard.dry_run => printer.run(dry_run(id, cx)).await,
-        Some(id) => printer.run(revoke(id, args.guard, cx)).await,
-        None => revoke_many::run(&args.leases, args.with_keys, args.guard, cx, printer).await,
+    let Some(id) = args.single_id() else {
+        return revoke_many::run(&args.leases, args.with_keys, args.guard, cx, printer).await;
+    };
+    let revoked = if args.guard.dry_run {
+        printer.run(dry_run(id, cx)).await
+    } else {
+        printer.run(revoke(id, args.guard, cx)).await
+    };
+    match revoked {
+        Err(error) if args.if_exists && error.reported_reason() == Some(Reason::LeaseNotFound) => {
+            printer.run(already_gone(id, cx)).await
+        }
+        revoked => revoked,
     }
+}
+
+async fn already_gone(id: i64, cx: &Context) -> Result<LeaseRevokeOutput> {
+    // etcd's error has no header, so take one from another request.
+    let lease = lease::time_to_live(&cx.connection().with_command_timeout(), id, false).await?;
+    Ok(LeaseRevokeOutput::already_gone(id, lease.header))
 }
 
 async fn revoke(id: i64, guard: GuardOptions, cx: &Context) -> Result<LeaseRevokeOutput> {

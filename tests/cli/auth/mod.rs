@@ -2,6 +2,7 @@
 
 mod access;
 mod file;
+mod if_exists;
 mod keys;
 mod role;
 mod user;

@@ -6,13 +6,14 @@ pub mod permission;
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserListResponse};
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::{Outcome, printable, some_of};
 use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
 use self::permission::{Care, GrantPermissionArgs, RevokePermissionArgs};
+use super::if_exists::{report_gone, require_name};
 use super::user::output::UserListOutput;
 use super::{CONCURRENT, ROOT, connect, if_quick, with_roles};
 use crate::commands::shared::detail;
@@ -57,11 +58,15 @@ pub struct AddArgs {
 Examples:
   etcdtool role delete readers
   etcdtool role delete readers --dry-run     # show who has it, delete nothing
-  etcdtool role delete readers --yes         # without confirmation")]
+  etcdtool role delete readers --yes         # without confirmation
+  etcdtool role delete readers --if-exists   # in a script that can run again")]
 pub struct DeleteArgs {
     /// Name of the role
     #[arg(value_name = "NAME", add = Candidates::Roles)]
     role: String,
+    /// Succeed if the role does not exist
+    #[arg(long)]
+    if_exists: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -97,6 +102,7 @@ impl RoleCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Add(args) => add(args, cx, printer).await,
+            Self::Delete(args) if args.if_exists => delete_if_exists(args, cx, printer).await,
             Self::Delete(args) => delete(args, cx, printer).await,
             Self::Get(args) => get(args, cx, printer).await,
             Self::List(args) => list(args, cx, printer).await,
@@ -153,6 +159,23 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
     let done = DoneOutput::new(response.0.header, format!("Role {role} deleted"));
     printer.print(&done.on_terminal(format!("deleted role {role}")))?;
     Ok(Outcome::DONE)
+}
+
+async fn delete_if_exists(
+    args: &DeleteArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let role = args.role.as_str();
+    require_name("role", role)?;
+    match delete(args, cx, printer).await {
+        Err(error) if error.reported_reason() == Some(Reason::RoleNotFound) => {
+            // Users can have the root role even if it was never added, so it is not simply gone.
+            super::enable::check_deletion(role, cx).await?;
+            report_gone(format!("role {role} does not exist"), cx, printer).await
+        }
+        deleted => deleted,
+    }
 }
 
 /// The users who have the role; an error if the role doesn't exist.

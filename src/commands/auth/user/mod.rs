@@ -10,10 +10,12 @@ use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcdtool_auth::ROOT;
 use etcdtool_client::Result;
+use etcdtool_client::base::error::Reason;
 use etcdtool_client::base::{Outcome, printable};
 
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput, UserRoles};
+use super::if_exists::{report_gone, require_name};
 use super::own_access::warn_of_lockout;
 use super::role::read_roles;
 pub(crate) use super::send::change_password;
@@ -44,11 +46,15 @@ pub enum UserCommand {
 Examples:
   etcdtool user delete alice
   etcdtool user delete alice --dry-run     # show the user, delete nothing
-  etcdtool user delete alice --yes         # without confirmation")]
+  etcdtool user delete alice --yes         # without confirmation
+  etcdtool user delete alice --if-exists   # in a script that can run again")]
 pub struct DeleteArgs {
     /// Name of the user
     #[arg(value_name = "NAME", add = Candidates::Users)]
     name: String,
+    /// Succeed if the user does not exist
+    #[arg(long)]
+    if_exists: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -129,17 +135,22 @@ pub struct RevokeRoleArgs {
     /// Name of the role
     #[arg(value_name = "ROLE", add = Candidates::Roles)]
     role: String,
+    /// Succeed if the user does not have the role, or does not exist
+    #[arg(long)]
+    if_exists: bool,
 }
 
 impl UserCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Add(args) => add::run(args, cx, printer).await,
+            Self::Delete(args) if args.if_exists => delete_if_exists(args, cx, printer).await,
             Self::Delete(args) => delete(args, cx, printer).await,
             Self::Get(args) => get(args, cx, printer).await,
             Self::List(args) => list(args, cx, printer).await,
             Self::Passwd(args) => passwd(args, cx, printer).await,
             Self::GrantRole(args) => grant_role(args, cx, printer).await,
+            Self::RevokeRole(args) if args.if_exists => revoke_if_granted(args, cx, printer).await,
             Self::RevokeRole(args) => revoke_role(args, cx, printer).await,
         }
     }
@@ -170,6 +181,20 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
         auth = cx.connection_after_prompt().auth().await?;
     }
     printer.run(args.send(auth)).await
+}
+
+async fn delete_if_exists(
+    args: &DeleteArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    require_name("user", &args.name)?;
+    match delete(args, cx, printer).await {
+        Err(error) if error.reported_reason() == Some(Reason::UserNotFound) => {
+            report_gone(format!("user {} does not exist", args.name), cx, printer).await
+        }
+        deleted => deleted,
+    }
 }
 
 impl DeleteArgs {
@@ -265,6 +290,26 @@ async fn revoke_role(
         warn_of_lockout(&args.name, cx).await;
     }
     printer.run(args.send(auth)).await
+}
+
+async fn revoke_if_granted(
+    args: &RevokeRoleArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let user = args.name.as_str();
+    let role = args.role.as_str();
+    require_name("user", user)?;
+    require_name("role", role)?;
+    let Err(error) = revoke_role(args, cx, printer).await else {
+        return Ok(Outcome::DONE);
+    };
+    let sentence = match error.reported_reason() {
+        Some(Reason::UserNotFound) => format!("user {user} does not exist"),
+        Some(Reason::NotGranted) => format!("user {user} does not have role {role}"),
+        _ => return Err(error),
+    };
+    report_gone(sentence, cx, printer).await
 }
 
 impl RevokeRoleArgs {

@@ -74,6 +74,11 @@ impl Error {
         self.0.headline.as_ref().map_or(&self.0.message, |headline| &headline.text)
     }
 
+    /// The `reason` that structured output would show for this error.
+    pub fn reported_reason(&self) -> Option<Reason> {
+        Reason::for_report(self)
+    }
+
     /// The form that structured output prints on stderr.
     pub fn report(&self, flags: &ConnectionFlags) -> Report<'_> {
         let first = self.0.causes.first();

@@ -4,6 +4,7 @@ mod ci_jobs;
 mod examples;
 mod guides;
 mod pages;
+mod patterns;
 mod runbooks;
 mod tutorial;
 

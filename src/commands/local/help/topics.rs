@@ -32,6 +32,7 @@ pub const PAGES: &[Page] = pages! {
     "security"        "Users, roles, renewing certificates"
     "maintenance"     "Status, alarms, defragmentation, upgrades, load tests"
     "scripting"       "JSON, exit codes, confirmation prompts"
+    "patterns"        "Scripts that are safe to repeat: IDs, cron jobs, queues"
     "import-export"   "Export, import and compare keys"
     "deploy"          "Keep a prefix in Git, and deploy it with apply"
     "mirror"          "Mirror keys; move to another cluster"

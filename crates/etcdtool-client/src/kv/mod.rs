@@ -44,14 +44,28 @@ impl Connection {
 
 /// A linearizable read, which shows that the cluster has a quorum.
 pub async fn read_from_majority(connection: &Connection) -> Result<()> {
+    read_health_key(connection).await.map(drop)
+}
+
+/// Like [`read_from_majority`], but also shows that the connection's own member has served the read.
+pub async fn read_at_member(connection: &Connection) -> Result<()> {
+    if read_health_key(connection).await? {
+        return Ok(());
+    }
+    // A denial does not say which member has sent it, so rule out a balancer that picks another one.
+    Box::pin(connection.with_command_timeout().require_one_member()).await
+}
+
+/// Returns whether the user may read the key.
+async fn read_health_key(connection: &Connection) -> Result<bool> {
     let connection = connection.expecting_denials();
     // Bypasses etcd-client, because the user's size limits must not apply to this check.
     let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
     match read.await {
         // A missing permission counts as success, because it is detected only after a majority has
         // confirmed the read.
-        Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
-        Ok(()) | Err(_) => Ok(()),
+        Err(error) if error.is(ServerError::PermissionDenied) => Ok(false),
+        read => read.map(|()| true),
     }
 }
 

@@ -59,7 +59,7 @@ async fn read_at(voter: &MemberStatus, connector: &Connector) -> Result<Connecti
     }
     let deadline = Deadline::after(connector.side_timeout(TIMEOUT));
     let connection = connector.connection_to([endpoint.clone()], deadline);
-    kv::read_from_majority(&connection).await?;
+    kv::read_at_member(&connection).await?;
     Ok(connection)
 }
 

@@ -27,7 +27,7 @@ Examples:
 Prints yes, or no with exit code 5. The answer is yes if the other voters that serve a linearizable
 read are a majority of all voters. If the leader is to stop, their metrics must also show that they
 are connected to each other. The command changes nothing, and needs no permission.
-Exit code 3 if no member responds, 4 if there is no such member.
+Exit code 3 if no member responds, 4 if the member is not found.
 `etcdtool help members` has the steps of a rolling restart.";
 
 /// Check whether the cluster keeps its quorum if members stop

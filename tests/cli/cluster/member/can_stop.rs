@@ -1,16 +1,17 @@
 //! `member can-stop`. The tests stop the member after a verdict, to see whether it was right.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
+use tokio::net::TcpStream;
 
 use crate::conventions::schema::check;
 use crate::support::{
-    FAST_PASSWORDS, Finished, Members, Proxy, Running, Version, free_url, metric, metric_sum,
-    newest, newest_since, versions, wait_for, words,
+    FAST_PASSWORDS, Finished, Members, Proxy, Running, Version, free_url, grpc_proxy, metric,
+    metric_sum, newest, newest_since, versions, wait_for, words,
 };
 
 /// A busy machine must not cause an election.
@@ -302,4 +303,29 @@ fn user_without_a_role_gets_the_same_answers() {
         wait_for("m1 to step down", || metric(m1, "etcd_server_has_leader") == 0.0);
         answer(&members, "m3 --user ops:secret", false);
     }
+}
+
+#[test]
+fn denied_read_does_not_count_if_a_balancer_may_have_sent_it_to_another_member() {
+    let cluster = Members::start(&newest(), 3, &[STEADY]);
+    run(&cluster, "move-leader m1").expect(0);
+    let members =
+        Vec::from_iter(cluster.client_urls.iter().map(|it| it.trim_prefix("http://").to_owned()));
+    let turn = Arc::new(AtomicUsize::new(0));
+    let addresses = members.clone();
+    let balancer = grpc_proxy::start(move |call| {
+        let member = addresses[turn.fetch_add(1, Ordering::SeqCst) % 3].clone();
+        async move {
+            if call.text().contains("/Range") {
+                return call.refuse(7, "etcdserver: permission denied");
+            }
+            call.forward(TcpStream::connect(member).await?, Duration::ZERO).await
+        }
+    });
+
+    let maps =
+        Vec::from_iter(members.iter().map(|member| format!("--endpoint-map {member}={balancer}")));
+    let line = format!("member can-stop m2 --endpoints {balancer} {}", maps.join(" "));
+    let refused = run(&cluster, &line).expect(5);
+    assert!(refused.stderr_text().contains("use the members' own addresses"), "{refused}");
 }

@@ -284,3 +284,17 @@ fn etcdctl_does_not_have_the_flags() {
     let help = drop_in(server, words("del --help")).run().expect(0);
     assert!(!help.stdout_text().contains("--each"), "{help}");
 }
+
+#[test]
+fn list_with_a_byte_order_mark_deletes_nothing() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    for key in ["a", "b"] {
+        put(&server, key, "1");
+    }
+    for (list, line) in
+        [(&b"\xef\xbb\xbfa\nb\n"[..], "del --each -"), (b"\xff\xfea\0b\0\n\0", "del --each - -0")]
+    {
+        assert_ends(tool(&server, words(line)).stdin(list).run(), 2, &["byte order mark"]);
+    }
+    assert_eq!(count_keys(&server, ""), 2);
+}

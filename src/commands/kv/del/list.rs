@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 
+use encoding_rs::Encoding;
 use etcdtool_client::base::files::LARGE;
 use etcdtool_client::{Error, Result};
 
@@ -39,6 +40,11 @@ fn from_arguments(arguments: &[OsString], cx: &Context) -> Result<Vec<Vec<u8>>> 
 
 /// Splits the input into keys. It never trims a name, because the rest could be another key.
 fn split(input: &[u8], uses_nul: bool) -> Result<Vec<Vec<u8>>> {
+    // The mark would become part of the first name, and UTF-16 with -0 would give a key per letter.
+    if Encoding::for_bom(input).is_some() {
+        return Err(Error::usage("standard input begins with a byte order mark")
+            .hint("save the list as UTF-8 without that mark"));
+    }
     if !uses_nul && input.contains(&0) {
         return Err(Error::usage("standard input contains a NUL byte")
             .hint("add -0 if each key ends with a NUL byte"));

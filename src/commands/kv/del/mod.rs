@@ -34,9 +34,9 @@ use crate::settings::options::{Candidates, FilterOptions, GuardOptions, KeyRange
 const EXAMPLES: &str = "\
 Examples:
   etcdtool del greeting
-  etcdtool del --each jobs/1 jobs/7        # these keys, all or none
-  etcdtool del --each - < keys.txt         # one key per line
   etcdtool del jobs/ --prefix --dry-run    # show the keys, delete nothing
+  etcdtool del --each jobs/1 jobs/7        # these keys, all or none
+  cat keys.txt | etcdtool del --each -     # one key per line
   etcdtool del jobs/ --prefix --yes        # without confirmation
   etcdtool del jobs/ --prefix --batched    # many keys, on a busy cluster
   etcdtool del jobs/ --prefix --match 'jobs/*/tmp' --grep '^done'
@@ -65,7 +65,7 @@ const BLOCKS_WRITES: &str = "all writes to the cluster will wait for this deleti
 pub struct DelArgs {
     #[command(flatten)]
     pub(crate) keys: Option<KeyRangeOptions>,
-    /// Delete each KEY in one transaction; - reads standard input
+    /// Delete these keys at once; - reads them from stdin
     ///
     /// With a lone -, each line of standard input is a key. Empty lines are skipped, and names are
     /// never trimmed. About 4,000 keys fit into one transaction; for more, add --batched.

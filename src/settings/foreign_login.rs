@@ -1,8 +1,8 @@
 //! Keeps the command of a lock from sending another cluster's password to the lock's cluster.
 //!
 //! If the variables name another address than the inherited one, the inner call ignores each
-//! password or token in them, unless the outer command has logged in with it, or the job has changed
-//! it.
+//! password or token in them, unless the outer command has logged in with it, or the job has
+//! changed it.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -28,8 +28,8 @@ use super::{Contexts, Rank, Settings};
 pub(super) struct ForeignLogin(BTreeMap<String, u16>);
 
 impl ForeignLogin {
-    /// Finds the login in the variables, if they name another address than the flags that the command
-    /// of the `outer` etcdtool has `inherited`.
+    /// Finds the login in the variables, if they name another address than the flags that the
+    /// command of the `outer` etcdtool has `inherited`.
     pub(super) fn find(
         outer: &Settings,
         inherited: &GlobalOptions,

@@ -64,8 +64,8 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
 }
 
 /// Repeats the survey until the command's timeout while no member leads, or while the member to be
-/// left leads but does not respond. etcd 3.4 lists the members without a leader, so the first survey
-/// can precede the election that replaces a failed one.
+/// left leads but does not respond. etcd 3.4 lists the members without a leader, so the first
+/// survey can precede the election that replaces a failed one.
 async fn await_election(name: &str, first: Survey, cx: &Context) -> Result<Survey> {
     let id = first.find(name)?.member.id;
     let has_working_leader = |survey: &Survey| {

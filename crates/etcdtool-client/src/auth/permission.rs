@@ -67,8 +67,8 @@ impl Connection {
             return Ok(true);
         }
         // A login with a password proves that the caller exists. Without any credentials, a proxy
-        // can still present a certificate, but reads skip the check, because `user add` expects them
-        // to be refused.
+        // can still present a certificate, but reads skip the check, because `user add` expects
+        // them to be refused.
         if self.has_user() || refused.access == Access::Read && !self.has_identity() {
             return Ok(false);
         }

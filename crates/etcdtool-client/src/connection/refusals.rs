@@ -78,8 +78,8 @@ const REFUSALS: &[KnownMessage] = {
     &[
         // The prefix tells a denial from the server's own failure to open a file.
         ("etcdserver: permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(roles_hint)))),
-        // This row and the next: etcd's server/auth/store.go, for the maintenance calls of 3.4 and 3.5.
-        // They name no user, so the missing one is the caller.
+        // This row and the next: etcd's server/auth/store.go, for the maintenance calls of 3.4 and
+        // 3.5. They name no user, so the missing one is the caller.
         ("auth: permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(roles_hint)))),
         ("auth: user not found", Some(UserNotFound), Some((Refused, Authentication, Absent))),
         // etcd's server/auth/store.go, `ErrNoPasswordUser`.

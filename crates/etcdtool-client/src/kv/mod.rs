@@ -47,12 +47,14 @@ pub async fn read_from_majority(connection: &Connection) -> Result<()> {
     read_health_key(connection).await.map(drop)
 }
 
-/// Like [`read_from_majority`], but also shows that the connection's own member has served the read.
+/// Like [`read_from_majority`], but also shows that the connection's own member has served the
+/// read.
 pub async fn read_at_member(connection: &Connection) -> Result<()> {
     if read_health_key(connection).await? {
         return Ok(());
     }
-    // A denial does not say which member has sent it, so rule out a balancer that picks another one.
+    // A denial does not say which member has sent it, so rule out a balancer that picks another
+    // one.
     Box::pin(connection.with_command_timeout().require_one_member()).await
 }
 

@@ -168,7 +168,8 @@ fn check_dots(name: &[u8], merged: &Merged<'_>) -> Result<()> {
     };
     match merged.values.keys().find(|other| is_meant(other)) {
         Some(meant) => {
-            // Show only the sources' spelling, because errors do not repeat the argument of a secret.
+            // Show only the sources' spelling, because errors do not repeat the argument of a
+            // secret.
             let message = format!(
                 "a name uses dots where the sources have slashes: did you mean '{}'?",
                 printable(meant)

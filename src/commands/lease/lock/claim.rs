@@ -156,7 +156,8 @@ impl Claim<'_> {
     fn named_in(&self, error: Error) -> Error {
         match error.server_error() {
             None | Some(ServerError::Kine) => error,
-            // The first line of a denial would name the queue's keys, which the user has never typed.
+            // The first line of a denial would name the queue's keys, which the user has never
+            // typed.
             Some(ServerError::PermissionDenied) if error.missing_name().is_none() => {
                 error.with_headline(format!("cannot acquire the {self}"))
             }

@@ -436,8 +436,8 @@ impl Error {
         self.0.is_unconnected
     }
 
-    /// Whether the caller has no access. An outdated token does not show that, because a new one may
-    /// already be in its file.
+    /// Whether the caller has no access. An outdated token does not show that, because a new one
+    /// may already be in its file.
     pub fn is_denial(&self) -> bool {
         self.0.kind == Kind::Refused && !self.is(ServerError::UsersChanged)
     }

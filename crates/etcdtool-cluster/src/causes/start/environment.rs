@@ -114,7 +114,8 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
     let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
     let mut members = members_in_log(text);
-    // The joining member has no name yet, unless it has run before. Its peer URLs tell it from others.
+    // The joining member has no name yet, unless it has run before. Its peer URLs tell it from
+    // others.
     let own_urls = &case.log?.flags.peer_urls;
     let joining = members
         .iter_mut()

@@ -40,7 +40,9 @@ fn only_the_named_keys_are_deleted_and_counted() {
 
 #[test]
 fn long_list_is_previewed_and_deleted_at_one_revision() {
-    SERVERS.each(|server| {
+    for version in versions() {
+        // On a shared server, the writes of other tests would raise the revision.
+        let server = &Cluster::start(&version, 1, &[]);
         let keys = fill(server, "long/", 4000);
         let list = format!("long/none\n\n{keys}long/000007\n");
         let before = put(server, "long/kept", "v");
@@ -54,7 +56,7 @@ fn long_list_is_previewed_and_deleted_at_one_revision() {
         assert_eq!(deleted["deleted"], 4000);
         assert_eq!(deleted["header"]["revision"], before + 1);
         assert_eq!(count_keys(server, "long/"), 1);
-    });
+    }
 }
 
 #[test]

@@ -96,11 +96,18 @@ impl Screen {
     }
 
     /// Changes the size only for the program, since the parser fails with the smallest sizes. Waits
-    /// until the program clears the screen: crossterm can overlook keys that arrive together with a
-    /// new size.
+    /// until the program reacts to a key: crossterm leaves keys that arrive together with a new
+    /// size unread until the next key, and a redraw can show the size before crossterm has seen it.
     pub(crate) fn resize_terminal(&mut self, rows: u16, columns: u16) {
+        const CLEAR: &str = "\x1b[2J";
         self.set_size(rows, columns);
-        self.terminal.wait_for("\x1b[2J");
+        self.terminal.wait_for(CLEAR);
+        let terminal = std::cell::RefCell::new(&mut self.terminal);
+        wait_for("a reaction to Ctrl-L", || {
+            let mut terminal = terminal.borrow_mut();
+            terminal.press_control('l');
+            String::from_utf8_lossy(&terminal.take_output()).contains(CLEAR)
+        });
     }
 
     fn set_size(&self, rows: u16, columns: u16) {

@@ -20,7 +20,7 @@ use crate::{ConnectionSettings, Error};
 const MAX_LISTED: usize = 4;
 
 impl Connection {
-    /// Adds permission and user to an error, if it is a missing permission. A caller who is no user
+    /// Adds the permission and the user to a denial. If etcd does not know the caller, that error
     /// becomes a denial, too. `body` is the framed request.
     pub(crate) async fn explain_denial(&self, error: CallError, body: &[u8]) -> CallError {
         let Failure::Status(status) = &error.failure else {

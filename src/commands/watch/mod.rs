@@ -61,7 +61,8 @@ times DURATION or 8 MiB of events. Standard input then has all the events, and t
 describe the last one. After a signal, a running COMMAND has 10 seconds to exit. With a COMMAND, the
 events are printed only if -o or -w is given.
 
-If COMMAND fails, the watch ends with its exit code. To keep watching, add `|| true`, as above.
+If COMMAND fails, the watch exits with COMMAND's exit code. To keep watching, run it in a shell that
+ignores the failure: `-- sh -c 'COMMAND || true'`.
 
 If a member fails, a running watch switches to another one without losing or repeating events, and
 waits if none is reachable. If no member is reachable at the start, the watch fails.";

@@ -76,7 +76,7 @@ pub struct LockArgs {
     /// Release a detached lock, or break a stuck one
     ///
     /// To break a stuck lock, stop its holder, and pass the key that --status shows for it.
-    /// `etcdtool help leases` has the steps and their risks.
+    /// See `etcdtool help leases` for the steps and the risks.
     #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach"])]
     release: bool,
     /// Show the holder and the waiting clients; exit with code 4 if it is not held

@@ -407,8 +407,9 @@ fn tls_is_turned_on_and_off_while_a_client_writes() {
     assert_eq!(peer_urls("http").trim(), "3");
 }
 
-/// Adds a user who may only take the lock, and a `systemctl` that records each restart and what
-/// goes wrong during it. It returns before the member is ready, so only the runbook waits for that.
+/// Adds a user whose only permission is to take the lock, and a stand-in for `systemctl` that logs
+/// each restart and any problem during it. The stand-in returns before the member is ready, so the
+/// runbook itself must wait for the member.
 const PREPARE_RESTARTS: &str = r#"start_cluster
     etcdtool role add ops && etcdtool role grant-permission ops readwrite restart/ --prefix &&
         etcdtool user add ops:secret --role ops || exit

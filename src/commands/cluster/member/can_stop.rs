@@ -54,7 +54,7 @@ impl CanStopArgs {
 pub struct CanStopOutput {
     /// Whether the members can stop.
     ok: bool,
-    /// All members of the cluster; empty if logging in has failed for lack of a leader.
+    /// All members of the cluster; empty if the login failed because there is no leader.
     members: Vec<CheckedMember>,
 }
 
